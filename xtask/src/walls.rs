@@ -50,7 +50,10 @@ const NEVER: [(&str, &str); 24] = [
         "engine",
         "quorate-ingest quorate-query quorate-server quorate-simulator quorate-formats axum pgwire tonic",
     ),
-    ("ingest", "quorate-query quorate-server quorate-simulator quorate-formats axum pgwire tonic"),
+    (
+        "ingest",
+        "quorate-engine quorate-query quorate-server quorate-simulator quorate-formats axum pgwire tonic",
+    ),
     ("query", "quorate-ingest quorate-server quorate-simulator quorate-formats axum pgwire tonic"),
     ("cluster", "quorate-query quorate-server quorate-portal quorate-simulator"),
     ("portal", "quorate-ingest quorate-simulator"),

@@ -7,9 +7,9 @@ use std::os::unix::fs::{MetadataExt, OpenOptionsExt};
 use std::path::{Component, Path, PathBuf};
 use std::time::{Duration, UNIX_EPOCH};
 
-use engine::instance::private_folder;
 use error::{Code, Error, Result, io_error};
 use tar::{EntryType, Header};
+use vault::instance::private_folder;
 
 use crate::age::{self, Decrypted, Encrypted, Secret};
 use crate::place::sync;

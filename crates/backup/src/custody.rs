@@ -9,14 +9,14 @@ use std::io::ErrorKind;
 use std::path::Path;
 
 use access::Accounts;
-use engine::instance::private_folder;
-use engine::keys::{Kept, PseudonymKey, checkpoint_signer, life};
 use engine::run::of_access;
-use engine::vault::Vault;
-use engine::vault::lock::Reading;
-use engine::{Clock, Instance};
 use error::{Code, Error, Result, io_error};
 use serde::{Deserialize, Serialize};
+use vault::Vault;
+use vault::clock::Clock;
+use vault::instance::{Instance, private_folder};
+use vault::keys::{Kept, PseudonymKey, checkpoint_signer, life};
+use vault::lock::Reading;
 use zeroize::Zeroizing;
 
 use crate::age::Secret;
@@ -84,7 +84,7 @@ pub fn save(
     }
     let (to, folder) = (place::outside(instance, to)?, instance.keys_dir()?);
     // A file with all keys must not be replaced by one that lacks some.
-    engine::keys::check(instance)?;
+    vault::keys::check(instance)?;
     make_ahead(instance, &folder)?;
     let keys = read_folder(&folder)?;
     if to.exists() && read_file(&to, passphrase)?.get(key::MAIN) != keys.get(key::MAIN) {

@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
-use engine::instance::format;
 use error::Result;
 use jiff::Timestamp;
 use jiff::civil::Date;
 use publication::Period;
 use serde::{Deserialize, Serialize};
+use vault::instance::format;
 
 use crate::archive::{Reader, damaged};
 

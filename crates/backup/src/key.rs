@@ -1,7 +1,7 @@
 //! Backup keys: age identities in the key folder, one for each month and one for everything else.
 //!
 //! A month has a key of its own, and not its pseudonym key, because its rows outlive that key and still need backups.
-//! `engine::keys::life` destroys both together; the next backup makes a new backup key.
+//! `vault::keys::life` destroys both together; the next backup makes a new backup key.
 
 use std::fs;
 use std::io::{ErrorKind, Write};

@@ -13,18 +13,18 @@ use std::os::unix::fs::MetadataExt;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use engine::instance::private_folder;
-use engine::keys::life;
 use engine::run::hold_ledger;
-use engine::vault::Vault;
-use engine::vault::lock::Reading;
-use engine::vault::manifest::{Stored, damaged};
-use engine::{Clock, Instance};
 use error::{Code, Error, Result, io_error};
 use jiff::Timestamp;
 use publication::Period;
 use rusqlite::{Connection, MAIN_DB, OpenFlags};
 use serde::Serialize;
+use vault::Vault;
+use vault::clock::Clock;
+use vault::instance::{Instance, private_folder};
+use vault::keys::life;
+use vault::lock::Reading;
+use vault::manifest::{Stored, damaged};
 
 use crate::age::Secret;
 use crate::archive::Writer;

@@ -4,8 +4,8 @@ use std::fs::{self, File};
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
-use engine::Instance;
 use error::{Code, Error, Result, io_error};
+use vault::instance::Instance;
 
 /// `path` without links; its parent must exist.
 pub fn resolved(path: &Path) -> Result<PathBuf> {

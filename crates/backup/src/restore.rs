@@ -8,17 +8,17 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use engine::instance::format::CURRENT;
-use engine::instance::{private_folder, set_keys_dir};
-use engine::keys::{self, Kept, life};
 use engine::run::{go_on, lost};
-use engine::vault::Vault;
-use engine::{Clock, Instance};
 use error::{Code, Error, Result};
 use jiff::Timestamp;
 use ledger::Restoration;
 use publication::Period;
 use serde::{Deserialize, Serialize};
+use vault::Vault;
+use vault::clock::Clock;
+use vault::instance::format::CURRENT;
+use vault::instance::{Instance, private_folder, set_keys_dir};
+use vault::keys::{self, Kept, life};
 
 use crate::age::Secret;
 use crate::archive::Reader;
@@ -271,7 +271,7 @@ fn fill(opened: Opened, root: &Path, keys: &Path) -> Result<Instance> {
         vault.keys(month, &[Kept::People, Kept::Rows])?;
     }
     if !summary.needs_upgrade {
-        engine::vault::sensitive_list::restore(&instance)?;
+        vault::sensitive_list::restore(&instance)?;
     }
     Ok(instance)
 }

@@ -8,7 +8,6 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
 use std::sync::Arc;
 
-use engine::Instance;
 use error::{Code, Error, Result};
 use jiff::civil::Date;
 use jiff::{Timestamp, ToSpan, tz::TimeZone};
@@ -21,6 +20,7 @@ use tokio_rustls::rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName}
 use tokio_rustls::rustls::server::{ParsedCertificate, WebPkiClientVerifier};
 use tokio_rustls::rustls::{self, ClientConfig, RootCertStore, ServerConfig};
 use tokio_rustls::{TlsAcceptor, TlsConnector};
+use vault::instance::Instance;
 
 /// What precedes the 32 bytes of an Ed25519 key in PKCS #8 (RFC 8410 §7).
 const PKCS8: [u8; 16] = [0x30, 0x2e, 2, 1, 0, 0x30, 5, 6, 3, 0x2b, 0x65, 0x70, 4, 0x22, 4, 0x20];
@@ -66,7 +66,7 @@ impl Display for Role {
 /// # Errors
 /// A fault when the authority's key cannot be read or made.
 pub fn issue(instance: &Instance, role: Role, until: Date) -> Result<String> {
-    let secret = [&PKCS8[..], &engine::keys::cluster_authority(instance)?].concat();
+    let secret = [&PKCS8[..], &vault::keys::cluster_authority(instance)?].concat();
     let name = role.name()?.to_str().into_owned();
     let day = |it: Date| {
         rcgen::date_time_ymd(it.year().into(), it.month().unsigned_abs(), it.day().unsigned_abs())

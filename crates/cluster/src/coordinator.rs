@@ -9,15 +9,15 @@ use std::time::{Duration, Instant};
 
 use ballista_core::serde::protobuf::scheduler_grpc_client::SchedulerGrpcClient;
 use ballista_core::serde::protobuf::{ExecuteQueryParams, execute_query_params, job_status};
-use engine::Instance;
-use engine::vault::storage::{Item, decode};
-use engine::workers::{Done, Job, Work, Workers};
 use error::{Code, Error, Kind, Result};
 use serde::Serialize;
 use tokio::runtime::Runtime;
 use tokio::sync::mpsc;
 use tonic::Status;
 use tower::ServiceExt;
+use vault::instance::Instance;
+use vault::storage::{Item, decode};
+use vault::workers::{Done, Job, Work, Workers};
 
 use crate::certificate::Identity;
 use crate::link::{self, AGAIN, Link, PROGRAM, WORKER, WORKERS};

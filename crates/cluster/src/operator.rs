@@ -21,12 +21,12 @@ use datafusion_proto::physical_plan::{
     AsExecutionPlan, PhysicalExtensionCodec, PhysicalProtoConverterExtension,
 };
 use datafusion_proto::protobuf::PhysicalPlanNode;
-use engine::vault::storage::{Item, decode, encode};
-use engine::workers::Work;
 use futures::TryStreamExt;
 use prost::Message;
 use serde::{Deserialize, Serialize};
 use tokio::task::JoinHandle;
+use vault::storage::{Item, decode, encode};
+use vault::workers::Work;
 
 /// What tells our operator from Ballista's own; no protocol buffer begins with a zero.
 const MAGIC: &[u8] = b"\0quorate";

@@ -19,13 +19,13 @@ use ballista_executor::execution_loop::poll_loop;
 use ballista_executor::executor::Executor;
 use ballista_executor::health::ExecutorHealth;
 use datafusion::execution::runtime_env::RuntimeEnv;
-use engine::vault::storage::Storage;
-use engine::workers::{Shared, Task, Work};
 use error::{Code, Error, Result, io_error};
 use tokio::signal::unix::{SignalKind, signal};
 use tokio::sync::mpsc;
 use tonic::Status;
 use tower::ServiceExt;
+use vault::storage::Storage;
+use vault::workers::{Shared, Task, Work};
 
 use crate::certificate::Identity;
 use crate::link::{self, AGAIN, Link, PROGRAM, SILENCE, WORKER};
@@ -61,7 +61,7 @@ impl Worker {
         let Self { scheduler, identity, program, name, threads, memory, spill } = self;
         let own = tempfile::Builder::new().prefix("quorate-worker-").tempdir_in(&spill);
         let own = own.map_err(|cause| io_error("write to", &spill, &cause))?;
-        let id = format!("{name}-{}", engine::keys::random_name()?.get(..6).unwrap_or_default());
+        let id = format!("{name}-{}", vault::keys::random_name()?.get(..6).unwrap_or_default());
         let tasks = Arc::new(Tasks {
             id: id.clone(),
             memory: memory / u64::from(threads),
@@ -226,7 +226,7 @@ impl Tasks {
         let (shared, memory, spill) = (&self.shared, self.memory, &self.spill);
         let task = Task { storage, folder, common, shared, own, memory, spill };
         let result = match order.work {
-            Work::Count => engine::count::count_range(&task),
+            Work::Count => measurement::count::count_range(&task),
             Work::Read => ingest::read_part(&task),
             Work::Seal => ingest::seal_range(&task),
             Work::Check => task.run(|(): &(), ()| {
@@ -240,7 +240,7 @@ impl Tasks {
         }
         let bytes = result.as_ref().map(Vec::len).map_err(Error::clone);
         let outcome: Outcome = result.map_err(|cause| cause.to_json().to_string());
-        storage.put(&order.result, &engine::vault::storage::encode(&(&self.id, outcome))?)?;
+        storage.put(&order.result, &vault::storage::encode(&(&self.id, outcome))?)?;
         Ok(Some(bytes))
     }
 

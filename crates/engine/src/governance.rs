@@ -15,8 +15,6 @@ pub(crate) mod life;
 pub(crate) mod loss;
 pub(crate) mod officers;
 pub(crate) mod own_releases;
-pub(crate) mod partner;
-pub(crate) mod party;
 pub(crate) mod reason;
 pub(crate) mod receipts;
 pub(crate) mod recipients;

@@ -14,7 +14,6 @@ use ledger::{BOTH, History, Record, State};
 use publication::Publication;
 
 pub use self::accountability::TECHNIQUES;
-use crate::books::read_ledger;
 use crate::evidence::Current;
 use crate::publish;
 use crate::run::agreements;
@@ -22,6 +21,7 @@ use error::Result;
 use planning::policy::{Approval, Policy};
 use planning::product;
 use vault::Vault;
+use vault::books::read_ledger;
 use vault::instance::Instance;
 use vault::manifest::PeriodRecord;
 

@@ -1,8 +1,7 @@
 //! The engine runs plans: it has them counted, charged and released, and publishes the result.
 //!
-//! It also offers the modules of the crates below it under its own name.
+//! It also offers the modules of the crates below it under its own name, for outside programs; our crates name those directly.
 
-mod books;
 pub mod evidence;
 mod governance;
 pub mod law;

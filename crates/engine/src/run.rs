@@ -49,7 +49,6 @@ mod fixture;
 #[cfg(test)]
 mod weights_tests;
 
-pub use crate::books::{books, hold_ledger, ledger_error, read_ledger, verify_ledger};
 pub use crate::governance::acknowledged::Acknowledged;
 pub use crate::governance::agreements::{Checked, Recipient, agreements};
 pub use crate::governance::approval::{Approved, Proposal};
@@ -61,8 +60,6 @@ pub use crate::governance::life::{Life, Stage, Taken, all_lives, lives, own_live
 pub use crate::governance::loss::{give_up, go_on, lost};
 pub use crate::governance::officers::{Nominee, Roster, Seat};
 pub use crate::governance::own_releases::{OWN_PRODUCT, own_releases, releases_of_partners};
-pub use crate::governance::partner::{Months, Partner, Places};
-pub use crate::governance::party::{Party, Who, of_access};
 pub use crate::governance::recipients::{Notice, notices};
 pub use crate::governance::register::{RegisterReader, keep_witnessed, write_proofs};
 pub use crate::governance::rules::PolicyDifference;
@@ -79,12 +76,15 @@ pub use extension::Due;
 pub use instalments::Series;
 pub use left::left_for_products;
 pub(crate) use owed::{charges_in_span, kept_until};
+pub use planning::measured_zones::measurement_of;
+pub use planning::partner::{Months, Partner, Places};
+pub use planning::party::{Party, Who, of_access};
 #[doc(hidden)]
 pub use pool_basis::pool_basis;
 pub use product::{check_grounded, check_series, stands};
 pub use ready::Seen;
 pub use standing::Standing;
-pub use zones::measurement_of;
+pub use vault::books::{books, hold_ledger, ledger_error, read_ledger, verify_ledger};
 
 use std::sync::Arc;
 use std::time::Instant;
@@ -199,7 +199,7 @@ impl<'run> Run<'run> {
     /// As [`ledger_error`].
     pub fn history(&self) -> Result<Arc<History>> {
         let history = self.books.read().map_err(|cause| ledger_error(&cause))?;
-        crate::books::check_there(self.instance, &history)?;
+        vault::books::check_there(self.instance, &history)?;
         Ok(history)
     }
 
@@ -211,6 +211,6 @@ impl<'run> Run<'run> {
 
     /// The present minute, as the ledger records it.
     pub(crate) fn now(&self) -> String {
-        crate::books::minute(self.clock).to_string()
+        vault::books::minute(self.clock).to_string()
     }
 }

@@ -22,8 +22,8 @@ use std::path::Path;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 
-use engine::Instance;
 use ledger::State;
+use vault::instance::Instance;
 
 use self::honest::Answered;
 use self::served::Served;

@@ -7,8 +7,8 @@ use std::process::{Child, Command, Stdio};
 use std::sync::Mutex;
 
 use access::{Accounts, NewUser, Role};
-use engine::Instance;
 use tokio::runtime::{Builder, Runtime};
+use vault::instance::Instance;
 
 use super::raw::{PASSWORD, answer_of};
 

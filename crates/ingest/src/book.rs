@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::path::Path;
 use std::sync::Arc;
 
-use error::Code;
+use error::{Code, Error, Result};
 use jiff::civil::Date;
 
 use crate::calendar::Calendar;
@@ -23,8 +23,7 @@ use crate::source::SourceFile;
 use crate::tally::{Tally, write_quarantine};
 use crate::unreadable::NO_HOUR;
 use crate::unreadable::Unreadable;
-use engine::vault::manifest::Share;
-use error::{Error, Result};
+use vault::manifest::Share;
 
 /// The outcome of the rows of every file.
 #[derive(Default)]

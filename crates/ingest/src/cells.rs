@@ -10,7 +10,7 @@ use std::fs;
 use std::ops::Range;
 use std::path::Path;
 
-use error::Code;
+use error::{Code, Error, Result, io_error};
 use hashbrown::HashMap;
 use reference::{Geography, MAST_M, MastSites, Point, RadioCell};
 use serde::{Deserialize, Serialize};
@@ -25,9 +25,8 @@ use crate::register::ALWAYS;
 use crate::rows::{Chunk, text_of, value_of, without_nought};
 use crate::stand_ins::StandIn;
 use crate::tally::Tally;
-use engine::vault::manifest::{Stored, damaged};
-use engine::vault::topology::StoredCell;
-use error::{Error, Result, io_error};
+use vault::manifest::{Stored, damaged};
+use vault::topology::StoredCell;
 
 /// 1 January 2100, in days since 1970: whatever ends later has no end.
 const NO_END: i32 = 47_482;

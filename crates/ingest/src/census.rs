@@ -15,9 +15,9 @@ mod words;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use engine::vault::population::Population;
 use error::{Code, Error, Result};
 use reference::{Gender, Geography, Level};
+use vault::population::Population;
 
 use self::ages::Ages;
 use self::heading::{Unit, year_in};

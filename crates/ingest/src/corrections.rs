@@ -6,13 +6,13 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-use engine::clock::{Clock, DayRange};
-use engine::instance::Instance;
-use engine::vault::Vault;
-use engine::vault::lock::VaultLock;
 use error::{Kind, Result};
 use jiff::civil::Date;
 use publication::Period;
+use vault::Vault;
+use vault::clock::{Clock, DayRange};
+use vault::instance::Instance;
+use vault::lock::VaultLock;
 
 use crate::deliveries::Delivery;
 use crate::months::dates_of_files;

@@ -9,10 +9,10 @@ use crate::fields::countries;
 use crate::reason::Reason;
 use crate::rows::{Chunk, text_of, value_of};
 use crate::tally::Tally;
-use engine::vault::batch::Batch;
-use engine::vault::facts;
-use engine::vault::manifest::Stored;
 use error::Result;
+use vault::batch::Batch;
+use vault::facts;
+use vault::manifest::Stored;
 
 /// A country as the vault keeps it; one may have several codes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -81,7 +81,7 @@ fn country(chunk: &Chunk, row: usize) -> Option<Country> {
     let iso = text_of(chunk.text(countries::ISO), row)?.to_ascii_uppercase();
     let timezone = text_of(chunk.text(countries::TIMEZONE), row).map(str::to_owned);
     let timezone = timezone.filter(|it| !it.is_empty());
-    let is_zone = timezone.as_ref().is_none_or(|it| engine::clock::time_zone(it).is_ok());
+    let is_zone = timezone.as_ref().is_none_or(|it| vault::clock::time_zone(it).is_ok());
     let is_code = iso.len() == 2 && iso.bytes().all(|it| it.is_ascii_uppercase());
     (is_code && is_zone).then_some(Country { mcc, iso, timezone })
 }

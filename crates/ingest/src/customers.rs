@@ -33,8 +33,8 @@ use crate::schema::Class;
 use crate::spill::SpillPartitions;
 use crate::subscriber_id::{IdReader, SubscriberId};
 use crate::tally::Tally;
-use engine::vault::people::Attributes;
 use error::Result;
+use vault::people::Attributes;
 
 mod contracts;
 mod sim;

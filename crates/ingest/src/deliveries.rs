@@ -5,11 +5,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
-use engine::instance::Instance;
-use engine::vault::Vault;
 use error::Result;
 use jiff::Timestamp;
 use jiff::civil::Date;
+use vault::Vault;
+use vault::instance::Instance;
 
 use crate::name_dates::dates;
 use crate::schema::Class;

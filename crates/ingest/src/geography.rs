@@ -11,14 +11,14 @@ mod tree;
 use std::path::PathBuf;
 use std::str::FromStr;
 
-use engine::instance::Instance;
-use engine::keys::random_name;
-use engine::vault::batch::{Batch, sweep};
-use engine::vault::lock::{VaultLock, WhileRead};
-use engine::vault::{Vault, zones};
 use error::{Code, Error, Result};
 use publication::{Measure, dimension};
 use reference::{Geography, HexagonError, Hexagons, Level, LevelName, Levels, Shape, System, Zone};
+use vault::batch::{Batch, sweep};
+use vault::instance::Instance;
+use vault::keys::random_name;
+use vault::lock::{VaultLock, WhileRead};
+use vault::{Vault, zones};
 
 use crate::letters::as_heading;
 use crate::own_zones::Field;

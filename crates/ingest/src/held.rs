@@ -15,12 +15,12 @@ use crate::calendar::Calendar;
 use crate::cells::{COARSE, Cells};
 use crate::key::{FIRST_DAY, Key, Row};
 use crate::schema::Class;
-use engine::keys::TableKeys;
-use engine::vault::Vault;
-use engine::vault::batch::Batch;
-use engine::vault::manifest::{PeriodRecord, Stored, TableRecord};
-use engine::vault::table::{self, Table, TableWriter};
 use error::Result;
+use vault::Vault;
+use vault::batch::Batch;
+use vault::keys::TableKeys;
+use vault::manifest::{PeriodRecord, Stored, TableRecord};
+use vault::table::{self, Table, TableWriter};
 
 /// The columns of rows that wait; earlier versions wrote only the first two.
 const COLUMNS: [(&str, DataType); 3] =

@@ -12,11 +12,11 @@ use arrow::datatypes::DataType;
 
 use crate::calendar::DaySet;
 use crate::pseudonym::{Mark, Pseudonymiser};
-use engine::keys::TableKeys;
-use engine::vault::batch::Batch;
-use engine::vault::manifest::Stored;
-use engine::vault::table::{self, Table, TableWriter, column};
 use error::Result;
+use vault::batch::Batch;
+use vault::keys::TableKeys;
+use vault::manifest::Stored;
+use vault::table::{self, Table, TableWriter, column};
 
 /// A row has a person's masked mark, or else the days on which their rows may be somebody else's.
 const COLUMNS: [(&str, DataType); 3] =

@@ -31,8 +31,8 @@ use crate::source::SourceFile;
 use crate::stand_ins::StandIns;
 use crate::subscriber_id::IdReader;
 use crate::tally::Tally;
-use engine::vault::stay::ABROAD;
-use engine::vault::visit::Records;
+use vault::stay::ABROAD;
+use vault::visit::Records;
 
 const DAY_MS: i64 = 86_400_000;
 const HOUR_MS: i64 = 3_600_000;

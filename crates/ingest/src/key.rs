@@ -18,7 +18,7 @@ const LASTED_BITS: u32 = 30;
 /// 2^17 seconds hold the longest local day, 25 hours.
 pub const SECONDS_MAX: u32 = 1 << 17;
 
-pub use engine::vault::topology::FIRST_DAY;
+pub use vault::topology::FIRST_DAY;
 
 const _: () = assert!(
     SECONDS_MAX > 25 * 3_600

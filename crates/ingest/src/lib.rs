@@ -91,28 +91,25 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use error::Code;
+use error::{Code, Error, Result};
 use publication::Period;
 
 use declare::Declaration;
 use delta::Due;
-use engine::clock::Clock;
-use engine::instance::{Instance, free};
-use engine::vault::batch::{Batch, sweep};
-use engine::vault::lock::{VaultLock, WhileRead};
-use engine::vault::manifest::PeriodRecord;
-use engine::vault::{Vault, ranges};
-use error::{Error, Result};
 use load::{Load, Setting};
 use months::Months;
 use side_files::SideFiles;
 use source::{Claimed, FileId, SourceFile};
 use store::Stores;
+use vault::batch::{Batch, sweep};
+use vault::clock::Clock;
+use vault::instance::{Instance, free};
+use vault::lock::{VaultLock, WhileRead};
+use vault::manifest::PeriodRecord;
+use vault::{Vault, ranges};
 
 pub use corrections::{correct, rewritten_days};
 pub use deliveries::{Contents, Delivery, Found, deliveries};
-pub use engine::vault::manifest::Share;
-pub use engine::vault::visit::SITES_MAX;
 pub use infer::{Proposal, infer};
 pub use missed::{MissedCell, MissedCells};
 pub use options::{DayRange, IngestOptions, Progress, Purpose};
@@ -123,6 +120,8 @@ use schema::Class;
 pub use schema::accepted_values;
 pub use shuffle::{read_part, seal_range};
 pub use tally::Examples;
+pub use vault::manifest::Share;
+pub use vault::visit::SITES_MAX;
 
 /// Loads `sources` (folders with `_SUCCESS`, or single files) into the vault.
 ///

@@ -6,12 +6,11 @@
 
 use std::collections::BTreeSet;
 
-use error::Code;
+use error::{Code, Error, Result};
 use publication::Period;
 
 use crate::subscriber_id::{IdReader, SubscriberId};
-use engine::vault::manifest::Share;
-use error::{Error, Result};
+use vault::manifest::Share;
 
 /// The pseudonyms on the lists of a batch, and whether any record has each.
 #[derive(Default)]

@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use error::Code;
+use error::{Code, Error, Result, io_error};
 use jiff::Timestamp;
 use jiff::civil::Date;
 use publication::Period;
@@ -37,15 +37,13 @@ use crate::source::SourceFile;
 use crate::stand_ins::StandIns;
 use crate::subscriber_id::IdReader;
 use crate::tally::Tally;
-use engine::instance::Instance;
-use engine::keys::{Kept, PseudonymKey, TableKeys, random_name};
-use engine::vault::Vault;
-use engine::vault::batch::Batch;
-use engine::vault::home_source::HomeSource;
-use engine::vault::manifest::{Loaded, Manifest, PeriodRecord, TableRecord};
-use engine::vault::places;
-use engine::vault::table::Table;
-use error::{Error, Result, io_error};
+use vault::batch::Batch;
+use vault::home_source::HomeSource;
+use vault::instance::Instance;
+use vault::keys::{Kept, PseudonymKey, TableKeys, random_name};
+use vault::manifest::{Loaded, Manifest, PeriodRecord, TableRecord};
+use vault::table::Table;
+use vault::{Vault, places};
 
 mod census;
 mod coverage;
@@ -154,7 +152,7 @@ impl<'door> Load<'door> {
             setting;
         let period = declaration.period;
         let geography = vault.geography()?;
-        let sectors = engine::vault::sectors::data_type(&geography);
+        let sectors = vault::sectors::data_type(&geography);
         let mut manifest = vault.manifest().clone();
         manifest.contracts = contracts;
         let ids = IdReader::of(instance, &manifest)?;

@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use encoding_rs::Encoding;
-use error::Code;
+use error::{Code, Error, Result, choices, io_error};
 use jiff::SignedDuration;
 use jiff::tz::TimeZone;
 use serde::{Deserialize, Serialize};
@@ -19,9 +19,7 @@ use crate::network::country_of;
 use crate::schema::{Class, Kind};
 use crate::shapes::Crs;
 use crate::store::Beside;
-use engine::vault::manifest::Basis;
-use error::choices;
-use error::{Error, Result, io_error};
+use vault::manifest::Basis;
 
 mod accounts;
 mod contract_mode;
@@ -611,7 +609,7 @@ fn resolution(text: &str) -> Result<SignedDuration> {
 /// The zone at whose midnight files are cut.
 fn cut(name: &str) -> Result<TimeZone> {
     let offset = offset_of(name).filter(|_| name.len() > 1).map(TimeZone::fixed);
-    offset.map_or_else(|| engine::clock::time_zone(name), Ok).map_err(|_| {
+    offset.map_or_else(|| vault::clock::time_zone(name), Ok).map_err(|_| {
         wrong(format!("cut = \"{name}\" is not a time zone")).allowed(
             "the time zone at whose midnight the daily files are split: \"UTC\", a place, or \"+01:00\"",
         )

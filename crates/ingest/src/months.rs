@@ -5,13 +5,13 @@
 
 use std::collections::BTreeSet;
 
-use engine::instance::Instance;
-use engine::keys::life;
 use error::Result;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use jiff::{Span, ToSpan};
 use publication::Period;
+use vault::instance::Instance;
+use vault::keys::life;
 
 use crate::mapping::Mapping;
 use crate::name_dates::dates;

@@ -9,18 +9,17 @@ use std::sync::Arc;
 
 use arrow::array::{FixedSizeBinaryArray, StringArray};
 use arrow::datatypes::DataType;
-use error::Code;
+use error::{Code, Error, Result};
 use publication::Period;
 
 use crate::pseudonym::Pseudonymiser;
 use crate::subscriber_id::SubscriberId;
-use engine::instance::Instance;
-use engine::keys::{PseudonymKey, TableKeys};
-use engine::vault::Vault;
-use engine::vault::batch::Batch;
-use engine::vault::manifest::Stored;
-use engine::vault::table::{self, Table, TableWriter};
-use error::{Error, Result};
+use vault::Vault;
+use vault::batch::Batch;
+use vault::instance::Instance;
+use vault::keys::{PseudonymKey, TableKeys};
+use vault::manifest::Stored;
+use vault::table::{self, Table, TableWriter};
 
 /// The list of objectors.
 pub struct Objectors {

@@ -1,7 +1,7 @@
 //! The options that a caller passes to a load, and the progress that the load reports back.
 
-pub use engine::clock::DayRange;
 use publication::Period;
+pub use vault::clock::DayRange;
 
 /// What a caller decides about an ingest.
 #[derive(Clone, Copy, Debug, Default)]

@@ -16,8 +16,8 @@ use crate::site::SiteFinder;
 use crate::sort::{Buckets, Run, SortLimits, Sorter, Spilled, in_order};
 use crate::source::SourceFile;
 use crate::tally::Tally;
-use engine::vault::table;
 use error::{Error, Result};
+use vault::table;
 
 /// 16 MB: what one reader needs to hold a few chunks.
 const READER_BYTES: u64 = 16_000_000;

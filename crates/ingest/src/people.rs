@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use arrow::array::{ArrayRef, UInt32Array};
 use arrow::datatypes::DataType;
-use error::Code;
+use error::{Code, Error, Result};
 use publication::Period;
 
 use crate::calendar::DaySet;
@@ -17,12 +17,11 @@ use crate::pseudonym::token;
 use crate::register::{self, Entry, Register, Status, Tenure};
 use crate::spill::{PARTITIONS, SpillPartitions};
 use crate::told::{Told, Word};
-use engine::keys::TableKeys;
-use engine::vault::batch::Batch;
-use engine::vault::manifest::PeriodRecord;
-use engine::vault::people::{self, Attributes};
-use engine::vault::table::{self, Table, TableWriter};
-use error::{Error, Result};
+use vault::batch::Batch;
+use vault::keys::TableKeys;
+use vault::manifest::PeriodRecord;
+use vault::people::{self, Attributes};
+use vault::table::{self, Table, TableWriter};
 
 /// Where a pseudonym is to point.
 #[derive(Clone, Copy, Debug)]

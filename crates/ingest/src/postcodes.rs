@@ -15,11 +15,11 @@ use crate::reason::Reason;
 use crate::rows::{Chunk, text_of};
 use crate::tally::Tally;
 use crate::zone_codes::ZoneCodes;
-use engine::vault::batch::Batch;
-use engine::vault::facts;
-use engine::vault::manifest::Stored;
-use engine::vault::population::WIDER_POSTCODES;
 use error::Result;
+use vault::batch::Batch;
+use vault::facts;
+use vault::manifest::Stored;
+use vault::population::WIDER_POSTCODES;
 
 pub use directory::find_table;
 

@@ -7,8 +7,8 @@
 //! bits.
 
 use crate::subscriber_id::SubscriberId;
-use engine::keys::PseudonymKey;
 use serde::{Deserialize, Serialize};
+use vault::keys::PseudonymKey;
 
 /// Makes pseudonyms of one period.
 #[derive(Clone, Serialize, Deserialize)]

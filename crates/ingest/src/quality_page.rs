@@ -1,8 +1,8 @@
 //! The quality report of a batch as a page: one file that loads nothing from anywhere.
 
 use crate::report::{IngestReport, RowCount};
-use engine::report::html::Html;
-use engine::vault::manifest::Basis;
+use pages::report::html::Html;
+use vault::manifest::Basis;
 
 const STYLE: &str = "body{font:16px/1.5 system-ui,sans-serif;max-width:60rem;margin:2rem auto;\
 padding:0 1rem;color:#0b0c0c;background:#fff}table{border-collapse:collapse;margin:1rem 0;width:100%}\

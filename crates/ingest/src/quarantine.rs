@@ -10,7 +10,7 @@ use std::fs::{self, File};
 use std::io::BufReader;
 use std::path::{Path, PathBuf};
 
-use error::Code;
+use error::{Code, Error, Result, io_error};
 use roaring::RoaringTreemap;
 use serde::{Deserialize, Serialize};
 
@@ -18,9 +18,8 @@ use crate::reason::Reason;
 use crate::schema::Class;
 use crate::source::{FileId, SourceFile};
 use crate::tally::Tally;
-use engine::instance::Instance;
-use engine::vault::Vault;
-use error::{Error, Result, io_error};
+use vault::Vault;
+use vault::instance::Instance;
 
 const INDEX: &str = "index.json";
 

@@ -13,16 +13,15 @@ use std::sync::Arc;
 use arrow::array::{BooleanArray, FixedSizeBinaryArray, RecordBatch, UInt8Array, UInt32Array};
 use arrow::datatypes::DataType;
 use bytes::{Buf, BufMut};
-use error::Code;
+use error::{Code, Result};
 use serde::{Deserialize, Serialize};
 
 use crate::key::PERSONS_MAX;
 use crate::spill::Row;
-use engine::keys::TableKeys;
-use engine::vault::batch::Batch;
-use engine::vault::manifest::Stored;
-use engine::vault::table::{self, Table, TableWriter};
-use error::Result;
+use vault::batch::Batch;
+use vault::keys::TableKeys;
+use vault::manifest::Stored;
+use vault::table::{self, Table, TableWriter};
 
 /// The status of a pseudonym: a person, with or without consent, or the reason why its rows are not loaded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

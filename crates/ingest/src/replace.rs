@@ -6,7 +6,7 @@
 
 use std::collections::BTreeSet;
 
-use error::Code;
+use error::{Code, Error, Result};
 use jiff::civil::Date;
 
 use crate::declare::Declaration;
@@ -14,8 +14,7 @@ use crate::months::dates_of_files;
 use crate::name_dates::dates;
 use crate::schema::Class;
 use crate::source::SourceFile;
-use engine::vault::manifest::{Days, PeriodRecord};
-use error::{Error, Result};
+use vault::manifest::{Days, PeriodRecord};
 
 /// Refuses to replace days that are not loaded, and days of which some file is missing.
 ///

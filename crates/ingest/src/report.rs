@@ -6,16 +6,15 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
-use error::Code;
+use error::{Code, Error, Result, io_error};
 use serde::Serialize;
 
 use crate::missed::MissedCells;
 use crate::quality::Quality;
 use crate::schema::Class;
 use crate::tally::{Examples, Tally};
-use engine::report::thousands;
-use engine::vault::manifest::{Basis, Share};
-use error::{Error, Result, io_error};
+use pages::report::thousands;
+use vault::manifest::{Basis, Share};
 
 /// The outcome of one ingest.
 #[derive(Clone, Debug, Default, Serialize)]

@@ -9,22 +9,20 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
-use error::Code;
+use error::{Code, Error, Result, io_error};
 use jiff::ToSpan;
 use jiff::civil::Date;
 use serde::Serialize;
 
 use crate::key::person_of;
-use engine::instance::{Instance, Retention};
-use engine::keys::life::{self, Early};
-use engine::keys::{Kept, Today, random_name};
-use engine::vault::Vault;
-use engine::vault::batch::{Batch, sweep};
-use engine::vault::compact::Compaction;
-use engine::vault::lock::{VaultLock, WhileRead};
-use engine::vault::manifest::{PeriodRecord, TableRecord};
-use engine::vault::ranges;
-use error::{Error, Result, io_error};
+use vault::batch::{Batch, sweep};
+use vault::compact::Compaction;
+use vault::instance::{Instance, Retention};
+use vault::keys::life::{self, Early};
+use vault::keys::{Kept, Today, random_name};
+use vault::lock::{VaultLock, WhileRead};
+use vault::manifest::{PeriodRecord, TableRecord};
+use vault::{Vault, ranges};
 
 /// What a purge removed, or would remove.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
@@ -79,7 +77,7 @@ pub fn purge(instance: &Instance, on: Today, mode: Mode) -> Result<Purged> {
     let name = random_name()?;
     // A policy that cannot be read neither stops a purge, nor ends homes that cannot be brought back.
     let are_linked = !instance.policy_dir().join("policy.toml").exists()
-        || engine::policy::links_months(instance).unwrap_or(true);
+        || planning::policy::links_months(instance).unwrap_or(true);
     let mut purged = Purged::default();
     let batch = Batch::begin(&instance.vault_dir(), &name)?;
     let (mut manifest, mut ended) = (vault.manifest().clone(), Vec::new());

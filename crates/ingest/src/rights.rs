@@ -7,7 +7,7 @@
 
 use std::collections::BTreeSet;
 
-use error::Code;
+use error::{Code, Error, Result};
 use jiff::Timestamp;
 use publication::Period;
 use serde::Serialize;
@@ -18,17 +18,16 @@ use crate::pseudonym::Pseudonymiser;
 use crate::register::{ALWAYS, Register, Status};
 use crate::retention::remove_excluded;
 use crate::subscriber_id::{IdReader, SubscriberId};
-use engine::clock::Clock;
-use engine::instance::Instance;
-use engine::keys::{Kept, PseudonymKey, random_name};
-use engine::requests::{self, Objections};
-pub use engine::requests::{Request, SubjectReceipt};
-use engine::vault::Vault;
-use engine::vault::batch::{Batch, sweep};
-use engine::vault::lock::{VaultLock, WhileRead};
-use engine::vault::manifest::PeriodRecord;
-use engine::vault::table::Table;
-use error::{Error, Result};
+use vault::Vault;
+use vault::batch::{Batch, sweep};
+use vault::clock::Clock;
+use vault::instance::Instance;
+use vault::keys::{Kept, PseudonymKey, random_name};
+use vault::lock::{VaultLock, WhileRead};
+use vault::manifest::PeriodRecord;
+use vault::requests::{self, Objections};
+pub use vault::requests::{Request, SubjectReceipt};
+use vault::table::Table;
 
 mod copy;
 
@@ -109,7 +108,7 @@ pub fn leave_out(
         let Month { mut record, register, excluded, .. } = month;
         let before = record.excluded.clone();
         let keys = vault.keys_to_write(instance, period, &[Kept::People])?;
-        let sectors = engine::vault::sectors::data_type(&*vault.geography()?);
+        let sectors = vault::sectors::data_type(&*vault.geography()?);
         let mut people = People::new(&batch, (period, keys, sectors), (register, excluded), 0);
         people.apply(changes, &mut record)?;
         people.seal(&mut record)?;

@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use crate::calendar::{Calendar, DaySet};
 use crate::cleaning::Dropped;
 use crate::key::{Row, day_of};
-use engine::vault::stay::StayRow;
+use vault::stay::StayRow;
 
 mod burst;
 mod day;

@@ -2,10 +2,10 @@
 //!
 //! Lists that are loaded add up. A place holds for all retained months until [`remove`] takes it off the list.
 
-use engine::instance::Instance;
-use engine::vault::sensitive_list::change;
 use error::{Code, Error, Result};
 use reference::{Point, SensitivePlace};
+use vault::instance::Instance;
+use vault::sensitive_list::change;
 
 use crate::location::Locator;
 use crate::reason::Reason;

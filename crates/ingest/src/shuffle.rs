@@ -17,9 +17,9 @@ use crate::seal::{SealedRows, Sealer};
 use crate::sort::{Buckets, Run, SortLimits, Sorter, Spilled, in_order};
 use crate::source::SourceFile;
 use crate::tally::Tally;
-use engine::vault::storage::{Item, Storage};
-use engine::workers::{Task, Work, Workers};
 use error::{Code, Error, Result, io_error};
+use vault::storage::{Item, Storage};
+use vault::workers::{Task, Work, Workers};
 
 /// 128 ranges a day at most, since every part of a file makes an object for each.
 const RANGES_MAX: u32 = 128;

@@ -12,15 +12,14 @@ mod table;
 use std::collections::BTreeSet;
 use std::fs::{self, File};
 
-use error::Code;
+use error::{Code, Error, Result, io_error};
 use reference::SiteList;
 
 use crate::mapping::Mapping;
 use crate::site::is_sensitive;
-use engine::vault::batch::Batch;
-use engine::vault::manifest::Stored;
-use engine::vault::visit::{OLD_MARK, SITES_MAX};
-use error::{Error, Result, io_error};
+use vault::batch::Batch;
+use vault::manifest::Stored;
+use vault::visit::{OLD_MARK, SITES_MAX};
 
 pub use additions::Additions;
 pub use own::domain;

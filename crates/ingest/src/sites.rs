@@ -5,15 +5,15 @@
 
 use std::path::Path;
 
-use engine::instance::Instance;
-use engine::keys::random_name;
-use engine::vault::Vault;
-use engine::vault::batch::{Batch, sweep};
-use engine::vault::lock::{VaultLock, WhileRead};
-use engine::vault::manifest::ListVersion;
 use error::{Code, Error, Result};
 use publication::Period;
 use reference::{SiteList, roles};
+use vault::Vault;
+use vault::batch::{Batch, sweep};
+use vault::instance::Instance;
+use vault::keys::random_name;
+use vault::lock::{VaultLock, WhileRead};
+use vault::manifest::ListVersion;
 
 use crate::mapping;
 use crate::schema::Class;

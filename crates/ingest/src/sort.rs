@@ -9,9 +9,9 @@ use std::path::Path;
 use std::sync::mpsc::sync_channel;
 
 use crate::key::{Row, day_of, person_of};
-use engine::vault::cipher::Plain;
-use engine::vault::scratch::Scratch;
 use error::{Result, io_error};
+use vault::cipher::Plain;
+use vault::scratch::Scratch;
 
 /// 2,048 buckets a day: few enough to be filled at once, and each small enough to be sorted near the processor.
 const BUCKETS_A_DAY: u32 = 2_048;

@@ -8,9 +8,9 @@ use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
 
-use engine::vault::cipher::Plain;
-use engine::vault::scratch::Scratch;
 use error::{Result, io_error};
+use vault::cipher::Plain;
+use vault::scratch::Scratch;
 
 /// 64 partitions: one of twenty-seven million SIMs takes 20 MB.
 pub const PARTITIONS: usize = 1 << PARTITION_BITS;

@@ -14,7 +14,7 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, LazyLock, Mutex, PoisonError};
 
 use bytes::Bytes;
-use error::Code;
+use error::{Code, Error, Result, io_error};
 use futures::{StreamExt, TryStreamExt, stream};
 use jiff::Timestamp;
 use object_store::local::LocalFileSystem;
@@ -28,8 +28,7 @@ use roaring::RoaringTreemap;
 use serde::{Deserialize, Serialize};
 use tokio::runtime::{Handle, Runtime};
 
-use engine::vault::storage;
-use error::{Error, Result, io_error};
+use vault::storage;
 
 use logged::Logged;
 

@@ -17,15 +17,14 @@
 
 use std::borrow::Cow;
 
-use error::Code;
+use error::{Code, Error, Result};
 use reference::{MobileNumber, Numbering};
 use serde::{Deserialize, Serialize};
 
 use crate::letters::plain;
 use crate::reason::Reason;
-use engine::instance::Instance;
-use engine::vault::manifest::Manifest;
-use error::{Error, Result};
+use vault::instance::Instance;
+use vault::manifest::Manifest;
 
 /// A subscriber id in the one form in which it may be compared.
 #[derive(Debug, PartialEq, Eq)]

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
-use error::Code;
+use error::{Code, Error, Result, io_error};
 use roaring::RoaringTreemap;
 use serde::{Deserialize, Serialize};
 
@@ -16,8 +16,7 @@ use crate::missed::Missed;
 use crate::reason::Reason;
 use crate::schema::{Class, Column};
 use crate::unreadable::{EXAMPLES_MAX, Unreadable};
-use engine::vault::manifest::Share;
-use error::{Error, Result, io_error};
+use vault::manifest::Share;
 
 /// Where to look for the cause of one reason.
 #[derive(Clone, Debug, Serialize)]

@@ -9,13 +9,13 @@ use publication::dimension::{ATTRIBUTES, Dimension};
 
 use crate::key::PERSONS_MAX;
 use crate::spill::{Row, SpillPartitions};
-use engine::vault::Vault;
-use engine::vault::batch::Batch;
-use engine::vault::compact::rewrite_table;
-use engine::vault::manifest::Stored;
-use engine::vault::people::{Attributes, columns};
-use engine::vault::table::{self, column};
 use error::Result;
+use vault::Vault;
+use vault::batch::Batch;
+use vault::compact::rewrite_table;
+use vault::manifest::Stored;
+use vault::people::{Attributes, columns};
+use vault::table::{self, column};
 
 /// The new attributes of a person, and whether the number came with an unknown account.
 pub type Word = (u32, Attributes, bool);
@@ -98,7 +98,7 @@ impl Told {
                 let all = batch.columns()[..2]
                     .iter()
                     .cloned()
-                    .chain(Attributes::arrays(&now, &engine::vault::sectors::type_in(batch)));
+                    .chain(Attributes::arrays(&now, &vault::sectors::type_in(batch)));
                 // The table keeps the columns that it was written with.
                 let own = all.zip(columns()).filter(|it| batch.column_by_name(it.1.0).is_some());
                 Ok(own.map(|it| it.0).collect())

@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use engine::clock::time_zone;
 use jiff::tz::TimeZone;
 use serde::de::Error;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use vault::clock::time_zone;
 
 use crate::mapping::{Mapping, Origin};
 use crate::schema::Class;

@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 use std::path::Path;
 use std::sync::Arc;
 
-use error::Code;
+use error::{Code, Error, Result};
 use reference::{Geography, Level, Levels, Ring, Zone, ring};
 use wkt::Wkt;
 use wkt::types::{Coord, LineString, Polygon};
@@ -21,10 +21,9 @@ use crate::letters::as_name;
 use crate::rows::{Chunk, text_of, value_of};
 use crate::source::SourceFile;
 use crate::tally::Tally;
-use engine::vault::batch::Batch;
-use engine::vault::manifest::Stored;
-use engine::vault::zones::write;
-use error::{Error, Result};
+use vault::batch::Batch;
+use vault::manifest::Stored;
+use vault::zones::write;
 
 /// 1 MB: an outline finer than that is too detailed for a map.
 const GEOMETRY_MAX: usize = 1_000_000;

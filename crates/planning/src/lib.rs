@@ -2,6 +2,12 @@
 //!
 //! Nothing here reads a person's rows.
 
+#[doc(hidden)]
+pub mod measured_zones;
+#[doc(hidden)]
+pub mod partner;
+#[doc(hidden)]
+pub mod party;
 pub mod plan;
 pub mod policy;
 pub mod product;

@@ -30,7 +30,7 @@ const FILES: [(&str, &str, Content); 9] = [
         "portal.css",
         STYLE,
         Content::Parts(&[
-            engine::report::PALETTE,
+            pages::report::PALETTE,
             shared::STYLE,
             include_str!("../assets/portal.css"),
             include_str!("../assets/search.css"),

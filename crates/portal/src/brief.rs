@@ -11,7 +11,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use axum::response::{IntoResponse, Response};
-use engine::Result;
+use error::Result;
 use publication::{MISSING, Manifest};
 use serde_json::{Value, json};
 

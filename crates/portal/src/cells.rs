@@ -6,8 +6,7 @@
 use arrow::array::{Array, ArrayRef, AsArray, Float64Array, RecordBatch};
 use arrow::compute::cast;
 use arrow::datatypes::{DataType, Float64Type};
-use engine::{Error, Result};
-use error::Code;
+use error::{Code, Error, Result};
 use publication::dimension::Dimension;
 use publication::{ALL, HIDDEN, MISSING, Measure, OUTAGE, PLACE_ERROR, RANGE_ENDS};
 use query::Table;

@@ -16,11 +16,11 @@ use axum::response::{IntoResponse, Redirect, Response};
 use axum::routing::{get, post};
 use axum::{Extension, Router};
 use engine::run::read_ledger;
-use engine::vault::Vault;
-use engine::{Error, Instance, Result};
-use error::Code;
+use error::{Code, Error, Result};
 use jiff::civil::Date;
 use serde_json::json;
+use vault::Vault;
+use vault::instance::Instance;
 
 use crate::page::{Answer, Page, Refusal};
 use crate::sign_in;

@@ -1,10 +1,10 @@
 //! What a text names among the places, own zones and websites that a reader may see.
 
-use engine::Result;
 use engine::run::Partner;
-use engine::vault::Vault;
+use error::Result;
 use publication::dimension::Dimension;
 use reference::{OwnZone, Site};
+use vault::Vault;
 
 use crate::brief::Shelf;
 use crate::gazetteer::{Found, plain};

@@ -53,7 +53,7 @@ async fn rendered(visit: Arc<Visit>, mut response: Response) -> Response {
     (StatusCode::INTERNAL_SERVER_ERROR, "The page cannot be shown.\n").into_response()
 }
 
-fn render(visit: &Visit, page: &Page, mut response: Response) -> engine::Result<Response> {
+fn render(visit: &Visit, page: &Page, mut response: Response) -> error::Result<Response> {
     let token = visit.token()?;
     let html = visit.language.render(page.template, &frame(visit, &token), &page.values)?;
     // A reader of public pages gets no cookie; a form needs one.

@@ -3,12 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use engine::policy::Policy;
-use engine::vault::names::PlaceName;
+use planning::policy::Policy;
 use publication::dimension::Dimension;
 use reference::{District, Geography, Level, Place, Sector};
 use serde::Serialize;
 use serde_json::{Value, json};
+use vault::names::PlaceName;
 
 /// Longitude and latitude in degrees.
 pub type Point = (f64, f64);

@@ -30,8 +30,9 @@ use std::path::PathBuf;
 use axum::Router;
 use axum::middleware::{from_fn_with_state, map_response};
 use engine::run::RegisterReader;
-use engine::{Instance, Result};
+use error::Result;
 use server::Service;
+use vault::instance::Instance;
 
 pub use door::{Demo, Simulated};
 use gazetteer::Gazetteer;
@@ -100,7 +101,7 @@ fn assembled(service: &'static Service, options: Options, demo: Option<Demo>) ->
         languages: Languages::read(service.run().policy.geography.levels())?,
         gazetteer: Gazetteer::new(
             service.run().policy,
-            engine::vault::Vault::open(service.run().instance)?.names()?,
+            vault::Vault::open(service.run().instance)?.names()?,
         ),
         register: RegisterReader::new(service.run().instance)?,
         sessions: Sessions::default(),

@@ -8,7 +8,7 @@ use axum::Extension;
 use axum::body::Body;
 use axum::http::{HeaderName, HeaderValue, StatusCode, header};
 use axum::response::{IntoResponse, Response};
-use engine::{Error, Kind};
+use error::{Error, Kind};
 use flate2::Compression;
 use flate2::write::GzEncoder;
 use serde_json::{Value, json};

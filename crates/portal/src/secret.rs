@@ -2,8 +2,7 @@
 
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
-use engine::{Error, Result};
-use error::Code;
+use error::{Code, Error, Result};
 
 /// 256 random bits, as text for cookies and addresses.
 ///

@@ -120,7 +120,7 @@ async fn returned(visit: &Visit) -> Answer<(Login, String)> {
 }
 
 /// The operator finds the cause in the log.
-fn failed(cause: &engine::Error) -> Refusal {
+fn failed(cause: &error::Error) -> Refusal {
     tracing::error!(code = cause.code().as_str(), what = %cause, "identity provider");
     Refusal::of(StatusCode::BAD_GATEWAY, "sign_in.provider_failed")
 }

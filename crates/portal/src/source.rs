@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use access::Act;
-use engine::Result;
 use engine::run::{Notice, Partner};
+use error::Result;
 use query::Current;
 
 use crate::page::Answer;

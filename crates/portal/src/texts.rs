@@ -5,8 +5,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use engine::{Error, Result};
-use error::Code;
+use error::{Code, Error, Result};
 use minijinja::value::{Kwargs, Serde, merge_maps};
 use minijinja::{Environment, ErrorKind, HtmlEscape, Value};
 use publication::dimension::Dimension;
@@ -195,7 +194,7 @@ impl Texts {
     fn number(&self, value: f64, decimals: usize) -> String {
         let digits = format!("{:.decimals$}", value.abs());
         let (whole, part) = digits.split_once('.').unwrap_or((&digits, ""));
-        let whole = engine::report::thousands(whole.parse().unwrap_or(i64::MAX));
+        let whole = pages::report::thousands(whole.parse().unwrap_or(i64::MAX));
         let sign = if value < 0.0 { "−" } else { "" };
         let point = if part.is_empty() { "" } else { self.format("decimal") };
         format!("{sign}{}{point}{part}", whole.replace(',', self.format("thousands")))

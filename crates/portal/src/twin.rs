@@ -11,8 +11,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use access::{Act, Agreements};
 use engine::run::{Partner, Run};
-use engine::{Error, Result};
-use error::{Code, io_error};
+use error::{Code, Error, Result, io_error};
 use ledger::State;
 use query::{Current, TwinTable};
 use serde::Deserialize;

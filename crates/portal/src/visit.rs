@@ -112,7 +112,7 @@ impl Visit {
     ///
     /// # Errors
     /// A fault when there are no random bytes.
-    pub fn token(&self) -> engine::Result<String> {
+    pub fn token(&self) -> error::Result<String> {
         let salt = secret::random()?;
         Ok(format!("{salt}.{}", self.portal.key.derive(&["form", &self.browser, &salt])))
     }
@@ -154,7 +154,7 @@ impl Visit {
     pub async fn acting<T: Send + 'static>(
         self: &Arc<Self>,
         act: Act,
-        work: impl FnOnce(&Self, &Run<'_>) -> engine::Result<T> + Send + 'static,
+        work: impl FnOnce(&Self, &Run<'_>) -> error::Result<T> + Send + 'static,
     ) -> Result<T, Refusal> {
         let visit = Arc::clone(self);
         let done = self.portal.service.acting((self.login()?, act), move |run| work(&visit, run));
@@ -167,7 +167,7 @@ impl Visit {
     /// Any error of `work`.
     pub async fn publicly<T: Send + 'static>(
         self: &Arc<Self>,
-        work: impl FnOnce(&Self, &Run<'_>) -> engine::Result<T> + Send + 'static,
+        work: impl FnOnce(&Self, &Run<'_>) -> error::Result<T> + Send + 'static,
     ) -> Result<T, Refusal> {
         let visit = Arc::clone(self);
         Ok(self.portal.service.publicly(move |run| work(&visit, run)).await?)

@@ -3,9 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use datafusion::execution::session_state::SessionState;
-use engine::policy::Within;
-use engine::vault::Snapshot;
+use planning::policy::Within;
 use publication::{Period, View};
+use vault::Snapshot;
 
 use super::bins::Lists;
 use super::expression::Effort;

@@ -12,7 +12,7 @@ use datafusion::catalog::{
     CatalogProvider, MemoryCatalogProvider, MemorySchemaProvider, SchemaProvider, TableProvider,
 };
 use datafusion::common::Result;
-use engine::product;
+use planning::product;
 use serde::{Deserialize, Serialize};
 
 use super::bins::Lists;

@@ -10,8 +10,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use engine::plan::{Family, Marginal, PrivatePlan, Quantiles, Sum};
-use engine::policy::prior::NOISE_MOST;
+use planning::plan::{Family, Marginal, PrivatePlan, Quantiles, Sum};
+use planning::policy::prior::NOISE_MOST;
 use privacy::Rho;
 use publication::dimension::Dimension;
 use publication::{

@@ -5,9 +5,9 @@ use std::sync::Arc;
 
 use arrow::array::{ArrayRef, RecordBatch, StringArray};
 use arrow::datatypes::{DataType, Field, Schema, SchemaRef};
-use engine::plan::{Family, Marginal, PrivatePlan};
-use engine::policy::{Within, questions};
 use error::Code;
+use planning::plan::{Family, Marginal, PrivatePlan};
+use planning::policy::{Within, questions};
 use privacy::{AmountClass, Budget, OutOfRange, Strata};
 use publication::amounts::{TOTAL, total_of};
 use publication::{Filter, JointFilter};
@@ -102,7 +102,7 @@ fn line(columns: [&str; 5]) -> String {
 }
 
 fn thousands(number: u64) -> String {
-    engine::report::thousands(i64::try_from(number).unwrap_or(i64::MAX))
+    pages::report::thousands(i64::try_from(number).unwrap_or(i64::MAX))
 }
 
 /// The explanation as rows of one column.

@@ -14,8 +14,8 @@ mod table;
 
 use std::collections::BTreeSet;
 
-use engine::plan::{Family, Marginal, PrivatePlan};
-use engine::policy::chance;
+use planning::plan::{Family, Marginal, PrivatePlan};
+use planning::policy::chance;
 use privacy::{CellLimit, NormClass, Rho};
 use publication::View;
 

@@ -3,10 +3,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use engine::plan::calibration;
-use engine::policy::Within;
-use engine::policy::prior::NOISE_MOST;
-use engine::report::thousands;
+use pages::report::thousands;
+use planning::plan::calibration;
+use planning::policy::Within;
+use planning::policy::prior::NOISE_MOST;
 use privacy::{AmountClass, ClippedSum, Rho};
 use publication::dimension::Dimension;
 use publication::{Manifest, Measure, PlaceErrors, Row, Sheet, SumRecord, View};

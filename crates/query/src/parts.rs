@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 use arrow::datatypes::DataType;
 use datafusion::common::ScalarValue;
 use datafusion::logical_expr::{Aggregate, Expr, lit};
-use engine::plan::QUESTION_CELLS_MAX;
+use planning::plan::QUESTION_CELLS_MAX;
 use publication::dimension::Dimension;
 use publication::{Measure, Partition, Period};
 

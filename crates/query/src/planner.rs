@@ -15,14 +15,14 @@ use datafusion::datasource::source_as_provider;
 use datafusion::execution::session_state::SessionState;
 use datafusion::logical_expr::LogicalPlan;
 use datafusion::sql::parser::Statement;
-use engine::clock::Clock;
-use engine::plan::{Family, Marginal, PrivatePlan};
-use engine::policy::{Policy, Within};
 use engine::run::Places;
 use error::{Code, Condition};
 use jiff::tz::TimeZone;
+use planning::plan::{Family, Marginal, PrivatePlan};
+use planning::policy::{Policy, Within};
 use publication::dimension::Dimension;
 use publication::{Cohort, Period, View};
+use vault::clock::Clock;
 
 use super::asking::Asking;
 use super::bins::Lists;
@@ -447,7 +447,7 @@ impl<'run> Planner<'run> {
             if let LogicalPlan::TableScan(scan) = plan
                 // The search path finds a released table without its schema too.
                 && (scan.table_name.schema().unwrap_or(default) == RELEASED
-                    || engine::product::named(product_of(scan.table_name.table())).is_ok()
+                    || planning::product::named(product_of(scan.table_name.table())).is_ok()
                         && source_as_provider(&scan.source).is_ok_and(|it| fixed_rows(&it).is_some()))
             {
                 products.insert(product_of(scan.table_name.table()).to_owned());
@@ -518,7 +518,7 @@ impl<'run> Planner<'run> {
 
 impl Decision {
     /// The plans of its questions, at their full price.
-    pub fn plans(&self) -> impl Iterator<Item = &engine::plan::PrivatePlan> {
+    pub fn plans(&self) -> impl Iterator<Item = &planning::plan::PrivatePlan> {
         self.questions.iter().map(|it| &it.priced.plan)
     }
 

@@ -10,16 +10,16 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU32;
 use std::sync::Arc;
 
-use engine::plan::{
+use error::Code;
+use planning::plan::{
     BiasAtMost, Family, Marginal, PrivatePlan, QUESTION_CELLS_MAX, Quality, Quantiles, Selected,
     Sum, Weights, strata, untied,
 };
-use engine::policy::{Policy, Within, clip};
-use engine::vault::Snapshot;
-use error::Code;
+use planning::policy::{Policy, Within, clip};
 use privacy::{Budget, CellLimit, Delta, OutOfRange, Rho, Strata};
 use publication::dimension::{self, Codes, Dimension, UNKNOWN};
 use publication::{Days, Filter, Measure};
+use vault::Snapshot;
 
 use reference::Geography;
 
@@ -177,7 +177,7 @@ pub fn price(
         filters: asked.filters(),
         families,
         policy_hash: policy.hash.clone(),
-        rules: engine::plan::Rules::default(),
+        rules: planning::plan::Rules::default(),
         extends: None,
         tops_up: None,
         selected,

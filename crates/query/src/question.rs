@@ -4,12 +4,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use engine::vault::Snapshot;
 use error::Code;
 use jiff::civil::Date;
 use privacy::Percent;
 use publication::dimension::Dimension;
 use publication::{Measure, Period, Selection, View};
+use vault::Snapshot;
 
 use super::bins::Filters;
 use super::view;

@@ -26,12 +26,12 @@ use std::sync::Arc;
 
 use arrow::datatypes::SchemaRef;
 use datafusion::datasource::TableProvider;
-use engine::product;
 use engine::publish::month::{joined_manifest, joined_snapshot, standing_parts};
 use engine::run::{
     Life, Notice, OWN_PRODUCT, Partner, Places, Run, lives, notices, own_lives, own_releases,
 };
 use ledger::{BOTH, Charge, History, State};
+use planning::product;
 use publication::dimension::Dimension;
 use publication::scan::HIDDEN_AT_MOST;
 use publication::{Days, Period};

@@ -16,12 +16,12 @@ use std::sync::Arc;
 
 use arrow::array::RecordBatch;
 use arrow::datatypes::{DataType, SchemaRef};
-use engine::plan::PrivatePlan;
-use engine::policy::questions;
 use engine::publish;
 use engine::run::{Due, Partner, Run, Use};
 use error::Code;
 use ledger::disk::Machine;
+use planning::plan::PrivatePlan;
+use planning::policy::questions;
 use privacy::{Budget, Strata};
 use publication::scan::Cells;
 use publication::{Period, Publication};
@@ -228,7 +228,7 @@ impl<'run> QuerySession<'run> {
     /// `A…` as [`Run::allow`]; a fault when a release differs from what was published.
     pub fn current(&self, only: Option<&str>) -> Result<Vec<Current>> {
         self.run.allow(&self.partner, &Use { products: only.as_slice(), ..Use::default() })?;
-        let products = engine::product::all().map(|it| it.name);
+        let products = planning::product::all().map(|it| it.name);
         let wanted = products.filter(|it| only.is_none_or(|only| only == *it));
         wanted.filter_map(|it| self.planner.released.current(it, false).transpose()).collect()
     }

@@ -6,11 +6,11 @@
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
 
-use engine::policy::Policy;
 use engine::run::{Partner, Run};
-use engine::vault::{Snapshot, Vault};
+use planning::policy::Policy;
 use publication::Period;
 use reference::SiteList;
+use vault::{Snapshot, Vault};
 
 use super::bins::Lists;
 use super::released::Tables;

@@ -4,13 +4,13 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use engine::policy::Policy;
-use engine::product;
-use engine::vault::Snapshot;
-use engine::vault::stay::Stays;
+use planning::policy::Policy;
+use planning::product;
 use publication::Period;
 use reference::{Geography, SiteList};
 use tempfile::TempDir;
+use vault::Snapshot;
+use vault::stay::Stays;
 
 use super::catalog::Database;
 use super::planner::Planner;

@@ -4,7 +4,7 @@
 
 use std::collections::BTreeSet;
 
-use engine::plan::beside_zone;
+use planning::plan::beside_zone;
 use publication::dimension::{self, Dimension};
 use publication::{JointFilter, View};
 

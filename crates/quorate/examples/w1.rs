@@ -13,19 +13,19 @@ use std::sync::Arc;
 use std::time::Instant;
 
 use arrow::array::{ArrayRef, RecordBatch, UInt8Array, UInt16Array, UInt32Array};
-use engine::Instance;
-use engine::keys::TableKeys;
-use engine::policy::Policy;
 use engine::run::{Partner, Program, Run};
-use engine::vault::Vault;
-use engine::vault::table::TableWriter;
 use parquet::arrow::arrow_reader::ParquetRecordBatchReaderBuilder;
 use parquet::arrow::{ArrowWriter, ProjectionMask};
 use parquet::basic::{Compression, ZstdLevel};
 use parquet::file::properties::WriterProperties;
+use planning::policy::Policy;
 use query::{Database, QueryContext, QuerySession, SnapshotCache};
 use reference::{Geography, Site, SiteList};
 use serde_json::{Value, json};
+use vault::Vault;
+use vault::instance::Instance;
+use vault::keys::TableKeys;
+use vault::table::TableWriter;
 
 #[cfg(feature = "jemalloc")]
 use allocator as _;

@@ -9,9 +9,10 @@ use std::error::Error;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use engine::{Clock, Instance, SystemClock};
 use ingest::{IngestOptions, ingest};
 use simulator::{Format, Spread, World};
+use vault::clock::{Clock, SystemClock};
+use vault::instance::Instance;
 
 /// The month of the simulated day.
 const PERIOD: &str = "2026-10";
@@ -98,7 +99,7 @@ fn load(instance: &Instance, sources: &[PathBuf]) -> Outcome<serde_json::Value> 
     Ok(serde_json::json!({
         "seconds": seconds,
         "megabytes": peak_megabytes()?,
-        "people": engine::vault::Vault::open(instance)?.record(PERIOD.parse()?).persons,
+        "people": vault::Vault::open(instance)?.record(PERIOD.parse()?).persons,
         "stay_bytes": bytes("stay"),
         "presence_bytes": bytes("presence"),
         "rows": report.rows.values().map(|it| it.read).sum::<u64>(),

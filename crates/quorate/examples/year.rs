@@ -6,12 +6,11 @@
 use std::collections::BTreeMap;
 use std::error::Error;
 
-use engine::policy::Policy;
 use engine::publish::{self, Draft};
-use engine::{Clock, Instance, SystemClock};
 use jiff::civil::Date;
 use ledger::disk::Machine;
 use ledger::{ChargeRequest, Ledger, PlanHash, State};
+use planning::policy::Policy;
 use privacy::Budget;
 use publication::dimension::{Codes, Dimension};
 use publication::grid::Grid;
@@ -19,6 +18,8 @@ use publication::{
     ALL, Estimate, Metrics, Missing, Outages, Period, Publication, Row, Shares, Sheet, Weighted,
     WeightedRow,
 };
+use vault::clock::{Clock, SystemClock};
+use vault::instance::Instance;
 
 type Result<T> = std::result::Result<T, Box<dyn Error>>;
 
@@ -61,7 +62,7 @@ fn main() -> Result<()> {
 fn release(
     instance: &Instance,
     ledger: &mut Ledger,
-    plan: &engine::plan::PrivatePlan,
+    plan: &planning::plan::PrivatePlan,
     pattern: Publication,
     days: &[Date],
 ) -> Result<()> {
@@ -69,7 +70,7 @@ fn release(
     let now = SystemClock.now().strftime("%Y-%m-%dT%H:%M:00Z").to_string();
     let hash = PlanHash(plan.hash()?);
     manifest.period = plan.period.to_string();
-    manifest.snapshot = engine::vault::about_days(plan.view, days.iter().copied());
+    manifest.snapshot = vault::about_days(plan.view, days.iter().copied());
     manifest.days_loaded = manifest.days().map(|it| it.loaded);
     let request = ChargeRequest {
         plan: hash,

@@ -1,8 +1,8 @@
 //! Runs one SQL statement and formats its answer, for `quorate query` and its prompt.
 
 use access::{Happened, Trail};
-use engine::Result;
 use engine::run::of_access;
+use error::Result;
 use privacy::Budget;
 use query::{Answer, Notices, Paid, QuerySession};
 use serde_json::{Value, json};

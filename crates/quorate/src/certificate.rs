@@ -5,8 +5,7 @@
 
 use std::path::Path;
 
-use engine::{Error, Result};
-use error::Code;
+use error::{Code, Error, Result};
 use jiff::Timestamp;
 use x509_certificate::{
     CapturedX509Certificate, EcdsaCurve, KeyAlgorithm, SignatureAlgorithm as Signature,

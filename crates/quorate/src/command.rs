@@ -54,8 +54,13 @@ pub mod zones;
 
 use std::io::{BufRead, IsTerminal};
 
-use engine::{Clock, Error, Instance, Result, SystemClock, Today};
+use ::vault::clock::Clock;
+use ::vault::clock::SystemClock;
+use ::vault::instance::Instance;
+use ::vault::keys::Today;
 use error::Code;
+use error::Error;
+use error::Result;
 use publication::Period;
 
 use crate::output::Output;
@@ -88,8 +93,8 @@ pub fn code_hash() -> Result<String> {
 ///
 /// # Errors
 /// As [`code_hash`].
-pub fn code_hash_for(policy: &engine::policy::Policy) -> Result<String> {
-    let is_needed = policy.evidence == engine::policy::EvidenceRule::Required;
+pub fn code_hash_for(policy: &planning::policy::Policy) -> Result<String> {
+    let is_needed = policy.evidence == planning::policy::EvidenceRule::Required;
     if is_needed { code_hash() } else { Ok(String::new()) }
 }
 

@@ -14,18 +14,19 @@ use std::fs;
 use std::path::PathBuf;
 use std::time::Instant;
 
-use engine::policy::Policy;
 use engine::publish::{Account, overview_weighted};
 use engine::run::read_ledger;
-use engine::vault::Vault;
-use engine::{Error, Instance, Kind, Result, report};
-use error::{Code, io_error};
+use error::{Code, Error, Kind, Result, io_error};
 use ingest::IngestOptions;
 use ingest::own_zones::{self, Adding};
+use pages::report;
+use planning::policy::Policy;
 use publication::dimension::Dimension;
 use publication::{Publication, Weighted};
 use reference::{Sector, Shape};
 use simulator::score::ProductScore;
+use vault::Vault;
+use vault::instance::Instance;
 
 use crate::command::ingest::ingest;
 use crate::command::plan::on_calendar;

@@ -224,7 +224,7 @@ fn main() -> ExitCode {
         command::doctor::warn(&folder);
     }
     #[cfg(feature = "cluster")]
-    engine::workers::provide(command::cluster::dispatch);
+    vault::workers::provide(command::cluster::dispatch);
     let outcome = match arguments.command {
         Command::Demo(demo) => demo.run(&output),
         Command::Simulate(simulate) => simulate.run(&output),
@@ -315,7 +315,7 @@ fn misread(cause: &clap::Error) -> ExitCode {
         let mut lines = text.lines().map(str::trim).filter(|it| !it.is_empty());
         let what = lines.next().unwrap_or_default().trim_start_matches("error: ").to_owned();
         let invalid =
-            engine::Error::input(Code::I85, what).remedy(lines.collect::<Vec<_>>().join("; "));
+            error::Error::input(Code::I85, what).remedy(lines.collect::<Vec<_>>().join("; "));
         Output::new(true).error(&invalid);
     } else {
         // Whoever does not read it any more has left.

@@ -16,13 +16,16 @@ mod step;
 mod tests;
 mod upkeep;
 
-use engine::policy::Policy;
 use engine::run::{Program, Run, check_not_behind};
 use engine::status::{DayState, Journal, LastRun, RunLock, RunState, Status, Who};
-use engine::{Clock, Instance, Result, Today};
 use error::Code;
+use error::Result;
+use planning::policy::Policy;
 use serde::Serialize;
 use tracing::field::Empty;
+use vault::clock::Clock;
+use vault::instance::Instance;
+use vault::keys::Today;
 
 use crate::command::{PROGRAM, code_hash_for, waiting};
 pub use step::Step;
@@ -145,7 +148,7 @@ impl<'own> Night<'own> {
     }
 
     /// Reports a check of the clock that failed; other faults are left to the steps that meet them.
-    fn distrusts(&mut self, cause: Option<engine::Error>) -> bool {
+    fn distrusts(&mut self, cause: Option<error::Error>) -> bool {
         let Some(cause) = cause.filter(|it| it.code() == Code::I82) else { return false };
         self.step("clock", |_| Ok(Some(Step::failed("not trusted, so the run stops here", cause))));
         true
@@ -156,7 +159,7 @@ impl<'own> Night<'own> {
         let failure = self.steps.iter().find_map(|it| it.error.as_ref());
         let is_waiting = status.iter().flat_map(|it| &it.waiting).any(|it| it.who == Who::Engineer);
         let exit_code =
-            failure.map_or(if is_waiting { ATTENTION } else { 0 }, engine::Error::exit_code);
+            failure.map_or(if is_waiting { ATTENTION } else { 0 }, error::Error::exit_code);
         let (finished, state) = (Some(self.clock.now()), state(&self.steps, exit_code));
         let journal = &mut self.journal;
         journal.last_run = journal.last_run.map(|it| LastRun { finished, state, ..it });

@@ -2,8 +2,7 @@
 
 use std::io::Write;
 
-use engine::{Error, Result};
-use error::Code;
+use error::{Code, Error, Result};
 use serde::Serialize;
 
 /// Where a command speaks.

@@ -3,8 +3,7 @@
 use std::path::PathBuf;
 
 use access::Trail;
-use engine::{Error, Instance, Result};
-use error::Code;
+use error::{Code, Error, Result};
 use query::QuerySession;
 use rustyline::completion::{Completer, Pair};
 use rustyline::error::ReadlineError;
@@ -13,6 +12,7 @@ use rustyline::hint::Hinter;
 use rustyline::history::FileHistory;
 use rustyline::validate::{ValidationContext, ValidationResult, Validator};
 use rustyline::{Config, Context, Editor, Helper};
+use vault::instance::Instance;
 
 use crate::ask::ask;
 use crate::output::Output;

@@ -9,7 +9,7 @@ mod otlp;
 use std::fmt::Debug;
 use std::sync::mpsc::SyncSender;
 
-use engine::{Clock, Result, SystemClock};
+use error::Result;
 use tracing::field::{Field, Visit};
 use tracing::span::{Attributes, Id, Record};
 use tracing::{Level, Subscriber};
@@ -18,6 +18,7 @@ use tracing_subscriber::filter::Targets;
 use tracing_subscriber::layer::{Context, SubscriberExt};
 use tracing_subscriber::registry::LookupSpan;
 use tracing_subscriber::util::SubscriberInitExt;
+use vault::clock::{Clock, SystemClock};
 
 use export::Exporter;
 use otlp::{KeyValue, Span, Status};

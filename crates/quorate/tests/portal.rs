@@ -48,7 +48,7 @@ fn pages_show_the_population_where_a_release_has_it_and_never_against_customers(
     let [customers, adults] = ["data.csv", "weighted.csv"]
         .map(|it| row(&std::fs::read_to_string(folder.join(it)).unwrap()));
     let [value, lo, hi, least, most] = ["", "_lo", "_hi", "_range_lo", "_range_hi"].map(|end| {
-        engine::report::thousands(adults[&format!("average_day_weighted{end}")].parse().unwrap())
+        pages::report::thousands(adults[&format!("average_day_weighted{end}")].parse().unwrap())
     });
     let (of_adults, of_customers) =
         ("estimate the whole adult population", "count adult customers");

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use axum::body::{Body, Bytes, HttpBody};
-use engine::Error;
+use error::Error;
 use futures::StreamExt;
 
 use crate::limits::{Held, Limits};

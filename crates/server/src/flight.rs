@@ -36,7 +36,7 @@ use arrow_flight::{
 use axum::middleware::from_fn_with_state;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use engine::Error;
+use error::Error;
 use futures::{Stream, TryStreamExt, stream};
 use prost::Message;
 use prost::bytes::Bytes;

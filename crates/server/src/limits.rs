@@ -14,8 +14,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use arrow::array::{Array, ArrayRef, RecordBatch, UInt64Array};
 use arrow::compute::take_record_batch;
-use engine::{Error, Result};
-use error::Code;
+use error::{Code, Error, Result};
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
 use self::guesses::Guesses;

@@ -9,7 +9,7 @@ mod instance;
 use std::sync::atomic::AtomicU64;
 
 use engine::status::Status;
-use engine::{Error, Kind};
+use error::{Error, Kind};
 use prometheus_client::encoding::text::{encode, encode_registry};
 use prometheus_client::metrics::counter::Counter;
 use prometheus_client::metrics::family::Family;

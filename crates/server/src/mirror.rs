@@ -12,8 +12,7 @@ use std::io::Cursor;
 
 use arrow::array::RecordBatch;
 use arrow::csv::WriterBuilder;
-use engine::{Error, Result};
-use error::Code;
+use error::{Code, Error, Result};
 use futures::SinkExt;
 use query::{Cells, Described, FreeTable, Slice};
 use tokio_postgres::{Client, Transaction};

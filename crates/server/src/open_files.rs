@@ -1,7 +1,6 @@
 //! Raises and checks the limit on open files. Each connection needs one, and so does each file that a statement reads.
 
-use engine::{Error, Result};
-use error::Code;
+use error::{Code, Error, Result};
 use nix::sys::resource::{RLIM_INFINITY, Resource, getrlimit, setrlimit};
 
 use crate::limits::{STATEMENTS_OF_ONE, places};

@@ -20,8 +20,7 @@ use std::process::{Child, Command, Stdio};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
-use engine::{Error, Result};
-use error::Code;
+use error::{Code, Error, Result};
 use query::{Database, Released};
 use tokio::sync::{OnceCell, Semaphore, SemaphorePermit};
 

@@ -21,11 +21,9 @@ use std::time::{Duration, Instant};
 
 use access::{Accounts, Agreement, Agreements, Happened, User};
 use arrow::datatypes::{DataType, SchemaRef};
-use engine::policy::Within;
-use engine::requests::Desk;
 use engine::run::{Partner, Party, Run};
-use engine::{Error, Kind, Result};
-use error::Code;
+use error::{Code, Error, Kind, Result};
+use planning::policy::Within;
 use privacy::Budget;
 use query::{
     Answer, Database, Decision, Described, Free, Parsed, Paying, QuerySession, Released,
@@ -33,6 +31,7 @@ use query::{
 };
 use tokio::sync::Semaphore;
 use tracing::field::Empty;
+use vault::requests::Desk;
 
 pub use self::answer::Told;
 pub use self::login::{Login, Reader, Refused};
@@ -146,7 +145,7 @@ impl Service {
         if let Some(known) = self.levels.get() {
             return Ok(known);
         }
-        let own = engine::vault::Vault::open(self.run.instance)?.levels()?;
+        let own = vault::Vault::open(self.run.instance)?.levels()?;
         Ok(self.levels.get_or_init(|| own))
     }
 

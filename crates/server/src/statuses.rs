@@ -3,8 +3,7 @@
 //! All three protocols read this one table. Source: interfaces §7; PostgreSQL 16, appendix A.
 
 use axum::http::StatusCode;
-use engine::{Error, Kind};
-use error::{Code, Condition};
+use error::{Code, Condition, Error, Kind};
 
 /// How the three protocols report one class of errors.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

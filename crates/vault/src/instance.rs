@@ -31,6 +31,10 @@ pub use rights::private_folder;
 /// The folder of releases that wait for an officer, next to that of the published ones.
 pub const HELD: &str = "held";
 
+/// Begins the name of a publication's folder until the ledger has recorded it.
+#[doc(hidden)]
+pub const DRAFT: &str = ".draft-";
+
 /// The folder of published products.
 pub const RELEASES: &str = "releases";
 

@@ -2,6 +2,8 @@
 //!
 //! The crate `ingest` fills the vault, and only the crate `measurement` counts its rows.
 
+#[doc(hidden)]
+pub mod books;
 pub mod clock;
 pub mod instance;
 pub mod keys;

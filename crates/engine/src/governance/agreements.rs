@@ -12,14 +12,14 @@ use ledger::disk::Patience;
 use ledger::{Agreed, History, Ledger, Record};
 use serde::Serialize;
 
-use super::partner::Places;
-use super::party::of_access;
 use super::rules::operator;
-use crate::books::ledger_error;
 use crate::run::Run;
 use error::{Error, Result};
+use planning::partner::Places;
+use planning::party::of_access;
 use planning::policy::{self, Approval, Policy, PolicyText};
 use planning::product;
+use vault::books::ledger_error;
 use vault::instance::Instance;
 
 /// A file of an agreement, and what it says or what is wrong with it.

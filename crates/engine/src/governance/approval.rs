@@ -14,12 +14,12 @@ use super::officers::{approval, check_appointed, sign};
 use super::own_releases::versions;
 use super::reason::checked;
 use super::rules::operator;
-use crate::books::ledger_error;
 use crate::publish::read_manifest;
 use crate::run::Run;
 use error::{Error, Result, io_error};
 use planning::plan::PrivatePlan;
 use planning::policy::Approval;
+use vault::books::ledger_error;
 use vault::instance::Instance;
 
 /// 8 digits of a plan's digest end the id of its proposal.

@@ -12,12 +12,12 @@ use access::{Agreements, Name, Officer};
 use error::Code;
 use ledger::{Done, History, Ledger, Record, Step};
 
-use super::party::of_access;
 use super::reason::checked;
 use super::rules::operator;
-use crate::books::{hold_ledger, ledger_error, minute, read_ledger};
 use crate::run::Run;
 use error::{Error, Result, io_error};
+use planning::party::of_access;
+use vault::books::{hold_ledger, ledger_error, minute, read_ledger};
 use vault::clock::Clock;
 use vault::instance::{FREEZING, Instance, listed, private_folder, write_new};
 use vault::keys::random_name;

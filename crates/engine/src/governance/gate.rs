@@ -11,10 +11,10 @@ use error::Code;
 use ledger::Ledger;
 
 use super::freeze::check_open;
-use super::partner::Partner;
-use super::party::{Party, Who, of_access};
 use crate::run::Run;
 use error::{Error, Result};
+use planning::partner::Partner;
+use planning::party::{Party, Who, of_access};
 use planning::policy::Approval;
 
 impl Run<'_> {

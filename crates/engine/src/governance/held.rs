@@ -19,13 +19,13 @@ use super::freeze::check_open;
 use super::life::{Life, lives};
 use super::officers::{approval, check_appointed, sign};
 use super::reason::checked;
-use crate::books::ledger_error;
 use crate::publish;
 use crate::run::published::RESIDENTS;
 use crate::run::{Earlier, Outcome, Run};
 use error::{Error, Result};
 use planning::plan::PrivatePlan;
 use vault::Vault;
+use vault::books::ledger_error;
 use vault::instance::{Instance, listed};
 
 /// What an officer sees of a held release.

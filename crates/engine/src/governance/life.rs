@@ -10,9 +10,9 @@ use publication::Days;
 use serde::Serialize;
 
 use super::own_releases::{OWN_PRODUCT, ever_published};
-use super::partner::Partner;
-use super::party::{Party, Who};
 use crate::publish::month::standing_parts;
+use planning::partner::Partner;
+use planning::party::{Party, Who};
 
 /// How far a release has come.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]

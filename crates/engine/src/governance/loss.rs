@@ -11,10 +11,10 @@ use publication::Period;
 
 use super::approval::superseded_by;
 use super::reason::checked;
-use crate::books::{ledger_error, minute, read_ledger};
 use crate::publish::finish;
 use crate::run::Run;
 use error::{Error, Result};
+use vault::books::{ledger_error, minute, read_ledger};
 use vault::clock::Clock;
 use vault::instance::Instance;
 use vault::keys::{checkpoint_signer, give_up_checkpoint};

@@ -8,11 +8,11 @@ use error::Code;
 use ledger::{Appointment, BOTH, Change, Done, History, Ledger, Nomination, Officers, Step};
 use serde::Serialize;
 
-use super::party::of_access;
 use super::reason::checked;
 use super::rules::operator;
-use crate::books::{hold_ledger, ledger_error, minute};
 use error::{Error, Result};
+use planning::party::of_access;
+use vault::books::{hold_ledger, ledger_error, minute};
 use vault::clock::Clock;
 use vault::instance::Instance;
 

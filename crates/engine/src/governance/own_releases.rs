@@ -2,16 +2,11 @@
 
 use ledger::{Charge, History, Record, State};
 
-use super::partner::Partner;
-use super::party::{Party, Who};
+use planning::partner::Partner;
+use planning::party::{Party, Who};
 
-/// The product whose tables a partner's own release has.
-pub const OWN_PRODUCT: &str = "zone_visitors";
-
-/// Whether a release that was charged as a question is a partner's own.
-pub(crate) fn is_own(charge: &Charge, release: &str) -> bool {
-    charge.subject.is_question() && release.starts_with(OWN_PRODUCT)
-}
+pub use planning::measured_zones::OWN_PRODUCT;
+pub(crate) use planning::measured_zones::is_own;
 
 /// The published releases of a partner's own zones, the oldest first; none for anybody who is not of a partner.
 #[must_use]

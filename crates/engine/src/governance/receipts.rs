@@ -2,9 +2,9 @@
 
 use ledger::{Ledger, Receipts, Record};
 
-use crate::books::ledger_error;
 use crate::run::Run;
 use error::Result;
+use vault::books::ledger_error;
 use vault::keys::life::{self, KeyState};
 use vault::requests;
 

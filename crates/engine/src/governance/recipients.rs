@@ -12,10 +12,10 @@ use serde::Serialize;
 use super::life::own_lives;
 use super::life::{Life, lives};
 use super::own_releases::ever_published;
-use super::partner::Partner;
-use crate::books::ledger_error;
 use crate::run::{Run, Use};
 use error::{Error, Result};
+use planning::partner::Partner;
+use vault::books::ledger_error;
 
 /// 64 bytes: longer than the name of any file of a release or an export.
 const NAME_LONGEST: usize = 64;

@@ -18,7 +18,7 @@ use error::{Error, Result, io_error};
 use vault::instance::{Instance, listed};
 use vault::keys::{checkpoint_signer, random_name};
 
-use crate::books::read_ledger;
+use vault::books::read_ledger;
 
 /// How the name of a proof begins while it is written.
 const DRAFT: &str = ".proof-";
@@ -46,7 +46,7 @@ impl RegisterReader {
     /// The register as it is now.
     ///
     /// # Errors
-    /// As [`crate::books::ledger_error`]: no register is signed for a ledger that was changed or rolled back.
+    /// As [`vault::books::ledger_error`]: no register is signed for a ledger that was changed or rolled back.
     pub fn read(&self) -> Result<Arc<Register>> {
         let folder = self.instance.ledger_dir();
         let stamp = [optional(&folder.join(CHECKPOINT))?, optional(&folder.join(WITNESSED))?];

@@ -10,11 +10,11 @@ use ledger::{BOTH, Decisions, History, Ledger, Rules};
 use privacy::Budget;
 use serde::Serialize;
 
-use crate::books::ledger_error;
 use crate::run::Run;
 use error::{Error, Result};
 use planning::policy::{Approval, Policy};
 use planning::product::WIDE;
+use vault::books::ledger_error;
 
 /// How a policy differs from the one in the ledger.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

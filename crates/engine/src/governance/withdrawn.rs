@@ -5,7 +5,7 @@ use ledger::{History, Ledger, State, Withdrawal};
 use serde::{Deserialize, Serialize};
 use vault::instance::Instance;
 
-use crate::books::ledger_error;
+use vault::books::ledger_error;
 
 const FILE: &str = "withdrawals.json";
 

@@ -3,6 +3,7 @@
 use std::io;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, UNIX_EPOCH};
+use vault::instance::DRAFT;
 
 use error::Code;
 use jiff::Timestamp;
@@ -25,8 +26,6 @@ pub struct Draft<'disk> {
     releases: PathBuf,
     path: PathBuf,
 }
-
-const DRAFT: &str = ".draft-";
 
 impl<'disk> Draft<'disk> {
     /// Starts a folder below `releases`, and reserves the given number of bytes; called before anything is counted or

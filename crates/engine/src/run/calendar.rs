@@ -51,7 +51,7 @@ impl Run<'_> {
     /// What a new measurement of `product` would do to the calendar, as the end of a sentence; `None` if it fits.
     ///
     /// # Errors
-    /// `P03` for a product that the policy lacks; as [`crate::books::ledger_error`].
+    /// `P03` for a product that the policy lacks; as [`vault::books::ledger_error`].
     pub fn shortfall(&self, product: &str, period: Period) -> Result<Option<String>> {
         let (history, policy, own) = (self.history()?, self.policy, self.policy.product(product)?);
         let left = left_for_products(&history, period, policy);

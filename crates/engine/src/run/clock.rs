@@ -14,7 +14,7 @@ use vault::clock::Clock;
 use vault::instance::Instance;
 use vault::keys::Today;
 
-use crate::books::read_ledger;
+use vault::books::read_ledger;
 
 /// A clock within a day of the newest entry needs no other witness.
 const NEAR: SignedDuration = SignedDuration::from_hours(24);

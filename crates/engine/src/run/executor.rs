@@ -30,7 +30,6 @@ use super::published::{PublishedIndex, RESIDENTS};
 use super::weighers::Weighers;
 use super::weights::Lack;
 use super::{Outcome, look_back, series};
-use crate::books::{ledger_error, minute};
 use crate::governance::own_releases::versions;
 use crate::publish;
 use crate::publish::{Draft, Weigher, recover};
@@ -42,6 +41,7 @@ use measurement::release::{
 use measurement::tabulate::published_sheet;
 use planning::plan::{DRAWS, PrivatePlan};
 use planning::policy::{Approval, MarketShares};
+use vault::books::{ledger_error, minute};
 use vault::clock::Clock;
 use vault::instance::{HELD, RELEASES};
 use vault::population::Census;

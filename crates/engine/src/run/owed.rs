@@ -35,7 +35,7 @@ impl Run<'_> {
     /// policy is recorded when the first month is due; one that lacks approvals waits for them.
     ///
     /// # Errors
-    /// As [`crate::books::ledger_error`].
+    /// As [`vault::books::ledger_error`].
     pub fn record_calendar(&self) -> Result<bool> {
         let settings = &self.instance.config.run;
         let Some(first) = settings.release_from else { return Ok(false) };

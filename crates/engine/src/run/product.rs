@@ -21,9 +21,9 @@ use super::published::PublishedIndex;
 use super::release::Asked;
 use super::{Outcome, Run, grounded, reuse, series};
 use crate::governance::freeze::check_open;
-use crate::governance::partner::Partner;
 use crate::governance::register::write_proofs;
 use crate::publish::{Account, page_of};
+use planning::partner::Partner;
 
 impl Run<'_> {
     /// Releases `product` for `period`, or holds it where officers approve; an existing release of the same days is

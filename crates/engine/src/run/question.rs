@@ -20,7 +20,7 @@ use super::extension::{self, Due};
 use super::published::{Folder, PublishedIndex};
 use super::release::Asked;
 use super::{Outcome, Run, zones};
-use crate::governance::partner::Partner;
+use planning::partner::Partner;
 
 impl Run<'_> {
     /// Answers a question of `partner` out of the reserve; what was asked before is returned as it is, at no cost. One

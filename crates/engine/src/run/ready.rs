@@ -11,10 +11,10 @@ use ledger::disk::{Disk, Machine};
 use publication::Publication;
 
 use super::Run;
-use crate::books::verify_ledger;
 use crate::publish;
 use error::{Error, Result};
 use vault::Vault;
+use vault::books::verify_ledger;
 use vault::instance::free;
 use vault::table::row_count;
 

@@ -5,10 +5,10 @@ use ledger::Ledger;
 use ledger::disk::{Machine, Patience};
 
 use super::{Run, clock};
-use crate::books::{hold_ledger, hold_ledger_with};
 use crate::governance::freeze;
 use crate::governance::{approval, held};
 use crate::publish::recover;
+use vault::books::{hold_ledger, hold_ledger_with};
 
 impl Run<'_> {
     /// [`Self::recover`], unless another command holds the ledger now, or the clock may be wrong.

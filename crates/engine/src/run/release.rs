@@ -18,9 +18,9 @@ use super::counting::{Batch, Counter};
 use super::executor::{Executor, Figures, Page};
 use super::instalments::Growth;
 use super::{Outcome, Run, outages};
-use crate::governance::partner::Partner;
-use crate::governance::party::Who;
 use crate::governance::rules;
+use planning::partner::Partner;
+use planning::party::Who;
 
 impl Run<'_> {
     /// Passes a plan to the release executor.

@@ -36,7 +36,7 @@ impl Run<'_> {
     /// drafts go.
     ///
     /// # Errors
-    /// As [`crate::books::ledger_error`]; a fault when a folder cannot be moved or removed.
+    /// As [`vault::books::ledger_error`]; a fault when a folder cannot be moved or removed.
     pub fn recover(&self) -> Result<()> {
         self.open_ledger().map(drop)?;
         crate::governance::register::remove_proof_drafts(self.instance)?;

@@ -9,10 +9,10 @@ use std::fs;
 use error::Code;
 use serde::{Deserialize, Serialize};
 
-use crate::books::{hold_ledger, read_ledger};
 use crate::governance::register::remove_proof_drafts;
 use crate::governance::register::write_proofs;
 use error::{Error, Result};
+use vault::books::{hold_ledger, read_ledger};
 use vault::instance::Instance;
 use vault::instance::format::{self, CURRENT, UNNUMBERED};
 use vault::keys::{self, Kept};

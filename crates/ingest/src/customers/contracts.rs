@@ -200,7 +200,7 @@ mod tests {
             subscriber,
             row,
             birth_year: 1980,
-            attributes: engine::vault::people::Attributes::UNKNOWN,
+            attributes: vault::people::Attributes::UNKNOWN,
             role: Role::Phone,
             tenure: ALWAYS,
             holder: true,

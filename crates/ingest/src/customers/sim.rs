@@ -1,8 +1,8 @@
 //! One SIM of the customer record, without its id.
 
 use bytes::{Buf, BufMut};
-use engine::vault::people::Attributes;
 use publication::dimension::ATTRIBUTES;
+use vault::people::Attributes;
 
 use crate::pseudonym::Mark;
 use crate::register::Tenure;

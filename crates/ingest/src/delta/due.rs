@@ -7,12 +7,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
-use engine::instance::Instance;
-use engine::vault::{Vault, spans};
 use error::Result;
 use jiff::civil::Date;
 use jiff::{SignedDuration, Timestamp};
 use publication::Period;
+use vault::instance::Instance;
+use vault::{Vault, spans};
 
 use crate::mapping::Mapping;
 use crate::months::{self, Months, dates_of_files};

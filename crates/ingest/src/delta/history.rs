@@ -10,11 +10,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::sync::OnceLock;
 
-use engine::vault::manifest::PeriodRecord;
 use error::Result;
 use jiff::civil::Date;
 use percent_encoding::percent_decode_str;
 use serde::Deserialize;
+use vault::manifest::PeriodRecord;
 
 use super::due::day_of;
 use super::unreadable;

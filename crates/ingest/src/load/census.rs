@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use engine::vault::population::Population;
-use engine::vault::{sectors, table};
 use error::{Code, Error, Result};
+use vault::population::Population;
+use vault::{sectors, table};
 
 use super::Load;
 use crate::census::{Census, is_by_header, unit_of};

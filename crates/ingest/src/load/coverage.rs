@@ -20,9 +20,9 @@ use crate::reason::Reason;
 use crate::rows::{Chunk, text_of, value_of, without_nought};
 use crate::source::SourceFile;
 use crate::zone_codes::ZoneCodes;
-use engine::vault::facts;
-use engine::vault::topology::{StoredCoverage, read_maps};
 use error::Result;
+use vault::facts;
+use vault::topology::{StoredCoverage, read_maps};
 
 impl Load<'_> {
     /// Takes new maps, each of which replaces the earlier one of its cell; returns whether there are any.

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use error::Code;
+use error::{Code, Error, Result};
 use jiff::civil::Date;
 
 use super::Load;
@@ -26,11 +26,10 @@ use crate::seal::{
 use crate::sort::SortLimits;
 use crate::source::SourceFile;
 use crate::tally::Tally;
-use engine::vault::manifest::{Further, TableRecord};
-use engine::vault::table::row_count;
-use engine::vault::visit::NO_HOUR;
-use engine::workers::Workers;
-use error::{Error, Result};
+use vault::manifest::{Further, TableRecord};
+use vault::table::row_count;
+use vault::visit::NO_HOUR;
+use vault::workers::Workers;
 
 /// 48 MB: the program and its tables of reference.
 const PROGRAM_BYTES: u64 = 48_000_000;

@@ -13,9 +13,9 @@ use crate::people::{Changes, Target};
 use crate::register::ALWAYS;
 use crate::rows::{Chunk, text_of, value_of, without_nought};
 use crate::source::SourceFile;
-use engine::vault::guests;
-use engine::vault::people::Attributes;
 use error::Result;
+use vault::guests;
+use vault::people::Attributes;
 
 impl Load<'_> {
     /// Gives an ordinal to every unknown foreign SIM that was seen in one of `cells`; such files are read twice.

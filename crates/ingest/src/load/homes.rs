@@ -9,7 +9,7 @@
 use std::sync::Arc;
 
 use arrow::array::{UInt8Array, UInt16Array, UInt32Array};
-use error::Code;
+use error::{Code, Result};
 
 use super::Load;
 use crate::fields::customers;
@@ -20,13 +20,12 @@ use crate::register::Register;
 use crate::rows::{flag_of, text_of, value_of};
 use crate::sort::{Buckets, SortLimits, Sorter, Spilled, in_order};
 use crate::source::SourceFile;
-use engine::count::homes_for_next_month;
-use engine::keys::PseudonymKey;
-use engine::vault::homes::{COLUMNS, MONTHS};
-use engine::vault::manifest::PeriodRecord;
-use engine::vault::table::TableWriter;
-use error::Result;
+use measurement::count::homes_for_next_month;
 use publication::Period;
+use vault::homes::{COLUMNS, MONTHS};
+use vault::keys::PseudonymKey;
+use vault::manifest::PeriodRecord;
+use vault::table::TableWriter;
 
 /// The people of one month, by the pseudonyms that name them.
 struct Named<'month> {
@@ -56,11 +55,11 @@ impl Load<'_> {
         let mut files = files.peekable();
         if files.peek().is_none()
             || !self.keeps_stays()
-            || !engine::policy::links_months(self.instance)?
+            || !planning::policy::links_months(self.instance)?
         {
             return Ok(None);
         }
-        if !engine::run::read_ledger(self.instance)?.decisions().allows_linking() {
+        if !vault::books::read_ledger(self.instance)?.decisions().allows_linking() {
             return Ok(Some(
                 "no homes were carried into this month: no officer has approved `link_months`"
                     .to_owned(),

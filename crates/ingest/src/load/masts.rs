@@ -13,9 +13,9 @@ use crate::rows::value_of;
 use crate::seal::Masts;
 use crate::sensitive::checked;
 use crate::source::SourceFile;
-use engine::vault::closures::{MonthDays, MonthMasts};
-use engine::vault::sensitive::{Shutter, describe};
 use error::Result;
+use vault::closures::{MonthDays, MonthMasts};
+use vault::sensitive::{Shutter, describe};
 
 impl Load<'_> {
     /// Whether this instance stores stays.

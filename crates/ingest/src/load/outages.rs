@@ -9,9 +9,9 @@ use crate::fields::outages::{CELL_ID, END, START};
 use crate::reason::Reason;
 use crate::rows::{Chunk, text_of, value_of, without_nought};
 use crate::source::SourceFile;
-use engine::vault::facts;
-use engine::vault::outages::Outage;
 use error::Result;
+use vault::facts;
+use vault::outages::Outage;
 
 /// From 1971 to 2098: warehouses write the first or the last day of their calendar for an open end.
 const REAL_ENDS_MS: std::ops::Range<i64> = 31_536_000_000..4_070_908_800_000;

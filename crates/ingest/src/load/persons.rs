@@ -25,9 +25,9 @@ use crate::schema::Class;
 use crate::source::SourceFile;
 use crate::spill::{PARTITIONS, SpillPartitions};
 use crate::tally::Tally;
-use engine::vault::people::Attributes;
-use engine::vault::table;
 use error::Result;
+use vault::people::Attributes;
+use vault::table;
 
 /// 20 customers under 18 are not a coincidence if they are a quarter of all.
 const YOUNG: u64 = 20;

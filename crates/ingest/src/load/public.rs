@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use error::Code;
+use error::{Code, Error, Result};
 use jiff::ToSpan;
 use jiff::civil::Date;
 use reference::Level;
@@ -19,11 +19,10 @@ use crate::rows::{Chunk, text_of, value_of};
 use crate::source::SourceFile;
 use crate::zone_codes::ZoneCodes;
 use crate::zones;
-use engine::vault::manifest::Stored;
-use engine::vault::names::PlaceName;
-use engine::vault::table::Table;
-use engine::vault::{facts, sectors};
-use error::{Error, Result};
+use vault::manifest::Stored;
+use vault::names::PlaceName;
+use vault::table::Table;
+use vault::{facts, sectors};
 
 impl Load<'_> {
     /// The geography from now on; the first batch of a vault freezes it.

@@ -3,10 +3,9 @@
 use super::Load;
 use crate::report::{IngestReport, ReplacedDay};
 use crate::seal::SealedDays;
-use engine::vault::manifest::TableRecord;
-use engine::vault::table::row_count;
-use error::Code;
-use error::{Error, Result};
+use error::{Code, Error, Result};
+use vault::manifest::TableRecord;
+use vault::table::row_count;
 
 impl Load<'_> {
     /// Records which days of a table hold other rows now, and how many.

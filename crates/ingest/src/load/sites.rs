@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use engine::vault::manifest::{ListVersion, WebLog};
 use error::Result;
 use publication::{LogLack, VisitRule};
 use reference::{SiteList, roles};
+use vault::manifest::{ListVersion, WebLog};
 
 use super::Load;
 use crate::calendar::DaySet;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use error::Code;
+use error::{Code, Error, Result, choices};
 use jiff::tz::TimeZone;
 use serde::de::{DeserializeOwned, Error as _};
 use serde::{Deserialize, Deserializer};
@@ -11,8 +11,6 @@ use super::month_names::MonthNames;
 use super::time_format::{self, TimeFormat};
 use crate::letters::is_same_word;
 use crate::schema::{Class, Column, Kind};
-use error::choices;
-use error::{Error, Result};
 
 /// The key of `[values]` for words that mean no value.
 const ABSENT: &str = "absent";
@@ -257,7 +255,7 @@ fn zone_of(name: &str) -> Result<TimeZone> {
     let letters = name.chars().take_while(char::is_ascii_uppercase).count();
     let is_short = letters >= 3 && !["UTC", "GMT"].contains(&name);
     let known =
-        engine::clock::time_zone(name).ok().filter(|_| !is_short && !name.starts_with("Etc/GMT"));
+        vault::clock::time_zone(name).ok().filter(|_| !is_short && !name.starts_with("Etc/GMT"));
     known.ok_or_else(|| {
         wrong(format!("zone = \"{name}\" is not a time zone, or is ambiguous")).allowed(
             "\"local\" (the operator's), a place such as \"Europe/Madrid\", \"UTC\", or \"+01:00\" for an offset \

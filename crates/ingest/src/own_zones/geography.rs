@@ -5,13 +5,13 @@ use std::path::Path;
 use std::str::FromStr;
 use std::sync::Arc;
 
-use engine::instance::Instance;
-use engine::keys::random_name;
-use engine::vault::Vault;
-use engine::vault::batch::{Batch, sweep};
-use engine::vault::lock::{VaultLock, WhileRead};
 use error::{Code, Error, Result};
 use reference::{Geography, Level, Zone};
+use vault::Vault;
+use vault::batch::{Batch, sweep};
+use vault::instance::Instance;
+use vault::keys::random_name;
+use vault::lock::{VaultLock, WhileRead};
 
 use crate::geography::code_lengths::CodeLengths;
 use crate::letters::as_name;

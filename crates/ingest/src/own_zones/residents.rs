@@ -4,9 +4,9 @@
 
 use std::sync::Arc;
 
-use engine::vault::Vault;
 use error::Result;
 use reference::{Geography, Level, System};
+use vault::Vault;
 
 use crate::postcodes::Postcodes;
 

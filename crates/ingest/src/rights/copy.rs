@@ -8,13 +8,13 @@
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
-use engine::instance::Instance;
-use engine::vault::{PersonCopy, Vault};
 use error::{Code, Error, Result};
 use jiff::ToSpan;
 use jiff::civil::Date;
 use publication::Period;
 use serde::Serialize;
+use vault::instance::Instance;
+use vault::{PersonCopy, Vault};
 
 use super::{Month, read};
 use crate::calendar::Calendar;

@@ -7,17 +7,16 @@ use std::vec::IntoIter;
 
 use arrow::array::{ArrayRef, RecordBatch};
 use arrow::datatypes::DataType;
-use error::Code;
+use error::{Code, Error, Result};
 use publication::Period;
 
 use crate::calendar::{Calendar, DaySet};
-use engine::keys::TableKeys;
-use engine::vault::batch::Batch;
-use engine::vault::cipher::SUFFIX;
-use engine::vault::compact::renamed;
-use engine::vault::manifest::{Days, Stored};
-use engine::vault::table::{self, Source, TableWriter};
-use error::{Error, Result};
+use vault::batch::Batch;
+use vault::cipher::SUFFIX;
+use vault::compact::renamed;
+use vault::keys::TableKeys;
+use vault::manifest::{Days, Stored};
+use vault::table::{self, Source, TableWriter};
 
 /// 65,536 rows wait for the writer.
 const ROWS_WAITING: usize = 1 << 16;

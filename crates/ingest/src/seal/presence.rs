@@ -17,8 +17,8 @@ use crate::calendar::Calendar;
 use crate::cells::{COARSE, Deployment};
 use crate::cleaning::sift;
 use crate::key::{Key, Row, person_of};
-use engine::vault::table::column;
 use error::Result;
+use vault::table::column;
 
 /// A person in a district in an hour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -13,7 +13,7 @@ use std::cmp::Reverse;
 
 use reference::Network;
 
-use engine::vault::stay::{
+use vault::stay::{
     ABROAD, DAYTIME, GAP_STEPS_MAX, LocalDay, NIGHT_GAP_STEPS_MAX, STAY_STEPS_MIN, STEP_MINUTES,
     Segment, SegmentKind,
 };

@@ -3,8 +3,8 @@
 //!
 //! Guarantee: both depend on these events alone. Source: products §10.
 
-use engine::vault::stay::{LocalDay, SPELL_HOURS, SPELL_SECONDS};
 use reference::coin;
+use vault::stay::{LocalDay, SPELL_HOURS, SPELL_SECONDS};
 
 use super::segment::{Sighting, seconds};
 

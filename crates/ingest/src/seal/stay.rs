@@ -18,8 +18,8 @@ use super::day::DayTable;
 use super::segment::{Segmenter, Sighting};
 use super::spells;
 use crate::cells::COARSE;
-use engine::vault::stay::{ABROAD, LocalDay, StayRow};
 use error::Result;
+use vault::stay::{ABROAD, LocalDay, StayRow};
 
 /// The segments of people's days.
 pub struct StayTable;

@@ -14,9 +14,9 @@ use super::session::{Session, Visit};
 use crate::calendar::Calendar;
 use crate::call::{Call, Role};
 use crate::key::{Key, Row, TAGS_MAX, person_of};
-use engine::vault::table::column;
-use engine::vault::visit::{NO_HOUR, Records};
 use error::Result;
+use vault::table::column;
+use vault::visit::{NO_HOUR, Records};
 
 /// Visits of people to sites, and the counts of their other records.
 pub struct VisitTable;

@@ -3,11 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
-use engine::vault::Vault;
-use engine::vault::manifest::ListVersion;
 use error::{Code, Error, Result, choices};
 use reference::{Site, SiteList, Taxonomy};
 use serde::{Deserialize, Serialize};
+use vault::Vault;
+use vault::manifest::ListVersion;
 
 use super::own::{brand, domain, is_flagged};
 use super::table::{Row, Table};

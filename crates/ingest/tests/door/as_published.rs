@@ -9,7 +9,7 @@ mod signalling;
 use std::fs;
 use std::path::PathBuf;
 
-use engine::Result;
+use error::Result;
 use ingest::geography::Chosen;
 
 use super::fixture::{CELLS, CUSTOMERS, EVENTS, World, event};

@@ -4,11 +4,12 @@ use std::collections::BTreeSet;
 use std::fs;
 
 use arrow::array::AsArray;
-use engine::vault::Vault;
-use engine::{SystemClock, Today};
 use ingest::retention::{self, Mode};
 use ingest::rights::{self, Request};
 use parquet::arrow::arrow_reader::ParquetRecordBatchReaderBuilder;
+use vault::Vault;
+use vault::clock::SystemClock;
+use vault::keys::Today;
 
 use super::fixture::{CUSTOMERS, EVENTS, WEB, World, adult, event, files_below, web};
 

@@ -101,8 +101,7 @@ fn pages_and_apps_count_and_what_they_call_does_not() {
     ];
     for log in [Log::WithBytes, Log::WithoutBytes] {
         let world = check(log, cases);
-        let (vault, month) =
-            (engine::vault::Vault::open(&world.instance).unwrap(), world.snapshot());
+        let (vault, month) = (vault::Vault::open(&world.instance).unwrap(), world.snapshot());
         let method = vault.web_method(month.period, &month.sites);
         assert_eq!(method.rule, VisitRule::Bursts);
         assert_eq!(method.lacks.contains(&LogLack::Bytes), log == Log::WithoutBytes);

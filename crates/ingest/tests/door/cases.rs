@@ -3,8 +3,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use engine::Result;
-use error::Code;
+use error::{Code, Result};
 use ingest::IngestReport;
 
 use super::fixture::World;

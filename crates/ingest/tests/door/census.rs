@@ -1,7 +1,7 @@
 //! A census in the layouts of statistics offices. Each file has Manchester, whose adults are known.
 
-use engine::vault::Vault;
 use reference::{AgeBand, Gender};
+use vault::Vault;
 
 use super::fixture::{CUSTOMERS, World, adult};
 

@@ -1,6 +1,6 @@
 //! A new column stops the batch, unless the mapping says what becomes of it.
 
-use engine::Result;
+use error::Result;
 use ingest::IngestReport;
 
 use super::fixture::{EVENTS, World, event};

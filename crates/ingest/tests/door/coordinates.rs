@@ -1,7 +1,7 @@
 //! Cells whose coordinates are one of the usual mistakes, and outlines that cells lie in.
 
-use engine::vault::Vault;
 use reference::Geography;
+use vault::Vault;
 
 use super::fixture::{CELLS, CUSTOMERS, EVENTS, World, adult, event};
 

@@ -87,7 +87,7 @@ fn a_vault_that_lost_a_file_says_so() {
     let world = World::with_one_of_each();
     day(&world, 1);
     world.ingest().unwrap();
-    let vault = engine::vault::Vault::open(&world.instance).unwrap();
+    let vault = vault::Vault::open(&world.instance).unwrap();
     let lost = files_below(&world.instance.vault_dir())
         .into_iter()
         .find(|it| it.ends_with("people-0.parquet.enc"));

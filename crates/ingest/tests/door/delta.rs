@@ -154,7 +154,7 @@ fn columns_are_found_by_the_names_of_the_table() {
     let (period, purpose) = ("2026-10".parse().ok(), ingest::Purpose::Plan);
     let options = ingest::IngestOptions { period, purpose, ..Default::default() };
     let alone =
-        ingest::ingest(&world.instance, &files, &options, &engine::SystemClock, &mut |_| ());
+        ingest::ingest(&world.instance, &files, &options, &vault::clock::SystemClock, &mut |_| ());
     assert_eq!(alone.unwrap().rows["events"].kept, 2);
     let report = world.ingest().unwrap();
     assert_eq!(report.rows["events"].kept, 2);

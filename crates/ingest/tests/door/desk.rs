@@ -5,13 +5,13 @@ use std::fs;
 use std::net::IpAddr;
 use std::sync::atomic::{AtomicI64, Ordering};
 
-use engine::Clock;
-use engine::policy::Policy;
-use engine::requests::{self, Desk};
 use engine::run::{Program, Run, read_ledger};
-use engine::vault::lock::VaultLock;
 use ingest::rights::Door;
 use jiff::{SignedDuration, Timestamp};
+use planning::policy::Policy;
+use vault::clock::Clock;
+use vault::lock::VaultLock;
+use vault::requests::{self, Desk};
 
 use super::fixture::{CUSTOMERS, World, adult};
 
@@ -132,7 +132,7 @@ fn the_holder_of_a_number_objects_with_the_code_that_was_sent_to_it() {
 fn the_ledger_has_one_root_a_day_whether_or_not_anybody_objected() {
     let (world, desk, days) = desk();
     let instance = &world.instance;
-    engine::product::write_templates(&instance.policy_dir()).unwrap();
+    planning::product::write_templates(&instance.policy_dir()).unwrap();
     let policy = Policy::read(instance).unwrap();
     let run = Run::new(instance, &policy, Program { name: "test", digest: "test" }).unwrap();
     let run = Run { clock: days, ..run };

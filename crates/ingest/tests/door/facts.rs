@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use engine::policy::Policy;
-use engine::vault::Vault;
+use planning::policy::Policy;
+use vault::Vault;
 
 use super::fixture::{CELLS, CUSTOMERS, EVENTS, World, adult, event, postcode};
 
@@ -96,7 +96,7 @@ fn people_live_and_are_seen_in_the_operators_own_zones() {
     assert!((land.sectors[usize::from(sector("C2a"))].lat - 52.5).abs() < 1e-9);
 
     // The policy and its plans are of those zones.
-    engine::product::write_templates(&world.instance.policy_dir()).unwrap();
+    planning::product::write_templates(&world.instance.policy_dir()).unwrap();
     let plan =
         Policy::read(&world.instance).unwrap().plan("residents", &world.snapshot(), None).unwrap();
     let districts = plan.codes.list(publication::dimension::Dimension::District);

@@ -7,17 +7,18 @@ use std::path::{Path, PathBuf};
 
 use arrow::array::{Array, AsArray, RecordBatch};
 use arrow::datatypes::{UInt8Type, UInt16Type, UInt32Type};
-use engine::instance::Instance;
-use engine::keys::TableKeys;
-use engine::vault::cipher::is_encrypted;
-use engine::vault::stay::Segment;
-use engine::vault::table::{self, Source, Table};
-use engine::vault::visit::{NO_HOUR, Records};
-use engine::vault::{Snapshot, Vault};
-use engine::{Result, SystemClock};
+use error::Result;
 use ingest::{IngestOptions, IngestReport, Purpose, ingest};
 use reference::Geography;
 use tempfile::TempDir;
+use vault::cipher::is_encrypted;
+use vault::clock::SystemClock;
+use vault::instance::Instance;
+use vault::keys::TableKeys;
+use vault::stay::Segment;
+use vault::table::{self, Source, Table};
+use vault::visit::{NO_HOUR, Records};
+use vault::{Snapshot, Vault};
 
 pub const CUSTOMERS: &str = "subscriber_id,account_id,gender,birth_year,postcode,contract_type,\
                              start_date,end_date,user_is_holder,opt_out,consent_vas,sim_role";

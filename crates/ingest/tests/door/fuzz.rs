@@ -7,10 +7,10 @@ use std::fs;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::{Path, PathBuf};
 
-use engine::policy::Policy;
 use ingest::shapes::{Features, shape};
 use jiff::tz::TimeZone;
 use ledger::disk::seeds;
+use planning::policy::Policy;
 
 use super::fixture::{CELLS, CUSTOMERS, EVENTS, WEB, World, adult, cell, event, web};
 use super::formats::{json_lines, parquet};
@@ -56,7 +56,7 @@ fn changed(bytes: &[u8], chance: &mut fastrand::Rng) -> Vec<u8> {
 }
 
 /// Changes the file at `path` again and again; `run` must come back, with whatever verdict.
-fn every_change(path: &Path, run: impl Fn() -> Result<(), engine::Error>) {
+fn every_change(path: &Path, run: impl Fn() -> Result<(), error::Error>) {
     let bytes = fs::read(path).unwrap();
     let mut refused = 0;
     for seed in seeds(0..testkit::cases(20, 120)) {
@@ -156,7 +156,7 @@ fn changed_mappings_are_used_or_refused() {
 #[test]
 fn a_changed_policy_is_used_or_refused() {
     let world = world();
-    engine::product::write_templates(&world.instance.policy_dir()).unwrap();
+    planning::product::write_templates(&world.instance.policy_dir()).unwrap();
     for file in Policy::read(&world.instance).unwrap().files {
         let path = world.instance.policy_dir().join(file.name);
         every_change(&path, || Policy::read(&world.instance).map(drop));

@@ -6,11 +6,12 @@ use std::sync::Arc;
 use std::time::{Duration, UNIX_EPOCH};
 
 use arrow::array::{ArrayRef, Int64Array, RecordBatch, StringArray};
-use engine::{Clock, Result};
+use error::Result;
 use ingest::{IngestOptions, IngestReport, ingest_months};
 use jiff::Timestamp;
 use parquet::arrow::ArrowWriter;
 use serde_json::{Value, json};
+use vault::clock::Clock;
 
 use super::delta::commit;
 use super::fixture::World;

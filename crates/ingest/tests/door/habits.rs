@@ -8,7 +8,7 @@ use arrow::array::{
     ArrayRef, Date32Array, Float64Array, Int64Array, RecordBatch, StringArray, StructArray,
     Time32MillisecondArray,
 };
-use engine::Result;
+use error::Result;
 use ingest::IngestReport;
 use jiff::tz::TimeZone;
 

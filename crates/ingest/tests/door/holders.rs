@@ -2,8 +2,8 @@
 
 use std::fs;
 
-use engine::vault::Vault;
 use ingest::rights;
+use vault::Vault;
 
 use super::fixture::{CUSTOMERS, EVENTS, World, event, postcode};
 

@@ -2,9 +2,9 @@
 
 use std::fs;
 
-use engine::Today;
-use engine::keys::life::{Early, KeyState, destroy, list, rotate};
 use jiff::civil::date;
+use vault::keys::Today;
+use vault::keys::life::{Early, KeyState, destroy, list, rotate};
 
 use super::fixture::{CUSTOMERS, EVENTS, World, adult, event};
 
@@ -72,7 +72,7 @@ fn rotating_keeps_a_key_for_as_long_as_its_people_can_object() {
     assert!(rotate(&world.instance, Today::said(date(2027, 1, 31))).unwrap().destroyed.is_empty());
     let over = Today::said(date(2027, 2, 1));
     assert_eq!(rotate(&world.instance, over).unwrap().destroyed, ["2026-10"]);
-    assert_eq!(rotate(&world.instance, over).unwrap(), engine::keys::life::Rotation::default());
+    assert_eq!(rotate(&world.instance, over).unwrap(), vault::keys::life::Rotation::default());
     let unknown = destroy(&world.instance, "2020-01".parse().unwrap(), AFTER, Early::Allowed);
     assert_eq!(unknown.unwrap_err().code(), "I48");
 }
@@ -90,13 +90,13 @@ fn a_folder_without_its_keys_takes_nobody_a_second_time() {
     };
     let told = again(&world).to_string();
     assert!(told.contains("F19") && told.contains("keys_dir"), "{told}");
-    assert!(engine::keys::check(&world.instance).is_err());
+    assert!(vault::keys::check(&world.instance).is_err());
     // A key that another instance left there is not accepted either.
     let other = World::with_one_of_each();
     other.ingest().unwrap();
     world.instance.config.keys_dir.clone_from(&other.instance.config.keys_dir);
     assert_eq!(again(&world).code(), "F19");
     world.instance.config.keys_dir = keys;
-    engine::keys::check(&world.instance).unwrap();
+    vault::keys::check(&world.instance).unwrap();
     assert_eq!(world.ingest().unwrap().people.total, report.people.total + 1);
 }

@@ -5,9 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use arrow::array::AsArray;
 use arrow::datatypes::UInt32Type;
-use engine::SystemClock;
 use fastrand::Rng;
 use ingest::rights::{self, Request};
+use vault::clock::SystemClock;
 
 use super::fixture::{CELLS, CUSTOMERS, EVENTS, WEB, World, cell, event, postcode, web};
 

@@ -3,8 +3,8 @@
 use std::fs;
 use std::path::Path;
 
-use engine::SystemClock;
 use ingest::{IngestOptions, ingest};
+use vault::clock::SystemClock;
 
 use super::fixture::{EVENTS, World, event};
 
@@ -172,10 +172,10 @@ fn a_folder_that_cannot_be_written_is_one_clear_error() {
 fn an_instance_is_made_once_and_opened_where_it_is() {
     let world = World::new();
     let root = &world.instance.root;
-    assert_eq!(engine::instance::Instance::init(root).unwrap_err().code(), "I11");
-    assert_eq!(engine::instance::Instance::open(&root.join("vault")).unwrap_err().code(), "I11");
+    assert_eq!(vault::instance::Instance::init(root).unwrap_err().code(), "I11");
+    assert_eq!(vault::instance::Instance::open(&root.join("vault")).unwrap_err().code(), "I11");
     let text = fs::read_to_string(root.join("quorate.toml")).unwrap();
     assert!(text.contains("name = \"north\""), "{text}");
-    let opened = engine::instance::Instance::open(root).unwrap();
+    let opened = vault::instance::Instance::open(root).unwrap();
     assert!(!opened.config.keys_dir.starts_with(Path::new(root)));
 }

@@ -3,11 +3,11 @@
 use std::fs::{self, File};
 use std::time::{Duration, SystemTime};
 
-use engine::SystemClock;
-use engine::{Clock, Result};
+use error::Result;
 use ingest::rights::{self, Request, SubjectState};
 use ingest::{IngestOptions, Share, ingest};
 use jiff::Timestamp;
+use vault::clock::{Clock, SystemClock};
 
 use super::fixture::{CUSTOMERS, EVENTS, World, adult, event};
 
@@ -303,7 +303,7 @@ fn the_match_rate_of_the_metrics_is_in_tenths_and_of_fifty_or_more() {
         let world =
             listed(&customers, &ids.map(|it| it.to_string()).collect::<Vec<_>>().join("\n"));
         world.ingest_as("2026-10", None).unwrap();
-        engine::vault::Vault::open(&world.instance).unwrap().objections_known().to_string()
+        vault::Vault::open(&world.instance).unwrap().objections_known().to_string()
     };
     assert_eq!([rate(48, 12), rate(49, 12), rate(8, 2)], ["0.8", "0.8", "1"]);
 }

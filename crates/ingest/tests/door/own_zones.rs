@@ -3,9 +3,10 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use engine::{Result, product};
+use error::Result;
 use ingest::own_zones::{self, Adding, Described, Levels};
 use ingest::shapes::{Features, shape};
+use planning::product;
 use reference::Shape;
 
 use super::fixture::World;
@@ -169,7 +170,7 @@ fn a_venue_is_refused_where_its_mast_serves_a_sensitive_place_beside_it() {
             &cells,
         );
         world.write("sensitive_places.csv", "latitude,longitude,radius_m", &[place.to_owned()]);
-        let land = engine::vault::Vault::open(&world.instance).unwrap().geography().unwrap();
+        let land = vault::Vault::open(&world.instance).unwrap().geography().unwrap();
         world.write(
             "population.csv",
             "zone,people",

@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 
 use super::fixture::{CELLS, CUSTOMERS, EVENTS, World, adult, cell, district, event};
-use engine::SystemClock;
-use engine::vault::Vault;
 use ingest::{IngestOptions, ingest, sensitive};
 use jiff::civil::date;
 use reference::Geography;
+use vault::Vault;
+use vault::clock::SystemClock;
 
 /// Two sectors over 50 km apart.
 const FAR: usize = 4_000;

@@ -3,9 +3,9 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use engine::SystemClock;
 use ingest::{IngestOptions, ingest};
 use reference::Gender;
+use vault::clock::SystemClock;
 
 use super::fixture::{CELLS, EVENTS, World, cell, event};
 

@@ -2,8 +2,9 @@
 
 use std::fs;
 
-use engine::{Result, SystemClock};
+use error::Result;
 use ingest::{IngestOptions, IngestReport, Purpose, Quarantine, replay};
+use vault::clock::SystemClock;
 
 use super::fixture::{CELLS, CUSTOMERS, EVENTS, World, adult, cell, event, files_below};
 

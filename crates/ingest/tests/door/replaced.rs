@@ -3,8 +3,9 @@
 use std::fs;
 use std::path::PathBuf;
 
-use engine::{Result, SystemClock};
+use error::Result;
 use ingest::{IngestOptions, IngestReport, Purpose, Quarantine, ingest, ingest_months};
+use vault::clock::SystemClock;
 
 use super::fixture::{CELLS, CUSTOMERS, EVENTS, World, adult, cell, district, event};
 

@@ -1,9 +1,10 @@
 //! Nothing of an expired period can be read.
 
-use engine::vault::Vault;
-use engine::{Clock, SystemClock, Today};
 use ingest::retention::{self, Mode, Purged};
 use ingest::rights::{self, SubjectState};
+use vault::Vault;
+use vault::clock::{Clock, SystemClock};
+use vault::keys::Today;
 
 use super::fixture::{EVENTS, World, event, files_below};
 
@@ -67,11 +68,11 @@ fn reports_and_places_of_wrong_rows_go_when_they_are_old() {
 fn nobody_can_tell_who_was_there_once_the_key_is_gone() {
     let world = world();
     let october = "2026-10".parse().unwrap();
-    engine::keys::life::destroy(
+    vault::keys::life::destroy(
         &world.instance,
         october,
         on("2026-12-24"),
-        engine::keys::life::Early::Refused,
+        vault::keys::life::Early::Refused,
     )
     .unwrap();
     let status = rights::status(&world.instance, "test-000001").unwrap().remove(0);
@@ -92,9 +93,9 @@ fn a_purge_leaves_no_secret_of_a_month_that_is_gone_whichever_purge_took_it() {
     let world = world();
     let keys = world.instance.keys_dir().unwrap();
     let october = "2026-10".parse().unwrap();
-    engine::keys::BoundingSecret::of(&world.instance, october).unwrap();
+    vault::keys::BoundingSecret::of(&world.instance, october).unwrap();
     // Of a month that an earlier version purged.
-    engine::keys::BoundingSecret::of(&world.instance, "2025-03".parse().unwrap()).unwrap();
+    vault::keys::BoundingSecret::of(&world.instance, "2025-03".parse().unwrap()).unwrap();
     let left = || {
         let names = std::fs::read_dir(&keys).unwrap().map(|it| it.unwrap().file_name());
         let names = names.map(|it| it.into_string().unwrap());

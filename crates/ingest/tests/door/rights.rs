@@ -1,9 +1,10 @@
 //! A person who objects is gone from every later scan and load, and an erased one from the disk.
 
-use engine::{SystemClock, Today};
 use ingest::retention::{self, Mode};
 use ingest::rights::{self, Request, SubjectState};
 use jiff::civil::date;
+use vault::clock::SystemClock;
+use vault::keys::Today;
 
 use super::fixture::{EVENTS, World, adult, event, files_below};
 

@@ -5,7 +5,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use engine::Result;
+use error::Result;
 use ingest::shapes::{Crs, Features, shape};
 use reference::Point;
 use tempfile::TempDir;

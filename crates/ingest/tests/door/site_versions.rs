@@ -2,8 +2,8 @@
 
 use std::fs;
 
-use engine::Result;
-use engine::vault::Vault;
+use error::Result;
+use vault::Vault;
 
 use super::fixture::{CUSTOMERS, WEB, World, adult, web};
 

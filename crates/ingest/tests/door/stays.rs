@@ -4,13 +4,14 @@ mod at_rest;
 mod roaming;
 mod wrong;
 
-use engine::vault::{Vault, masts};
-use engine::{SystemClock, Today};
 use ingest::retention::{self, Mode};
 use ingest::rights::{self, Request};
 use ingest::{IngestOptions, ingest, replay};
 use publication::View;
 use reference::Geography;
+use vault::clock::SystemClock;
+use vault::keys::Today;
+use vault::{Vault, masts};
 
 use super::fixture::{CELLS, CUSTOMERS, EVENTS, World, adult, cell, event};
 

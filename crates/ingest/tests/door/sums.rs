@@ -1,8 +1,8 @@
 //! Every row that was read is somewhere in the counts: in every file, class and batch.
 
-use engine::vault::Vault;
 use ingest::{IngestReport, RowCount};
 use reference::SiteList;
+use vault::Vault;
 
 use super::fixture::{CELLS, CUSTOMERS, EVENTS, WEB, World, adult, cell, event, web};
 

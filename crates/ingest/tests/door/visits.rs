@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use engine::Result;
+use error::Result;
 use ingest::IngestReport;
 
 use super::fixture::{CUSTOMERS, WEB, World, adult, milliseconds};

@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::PathBuf;
 
-use engine::{Error, Result};
+use error::{Error, Result};
 use ingest::IngestReport;
 
 use super::fixture::{CELLS, CUSTOMERS, EVENTS, WEB, World, adult, cell, event, postcode, web};
@@ -499,7 +499,7 @@ fn postcodes_may_be_the_zones_themselves_with_all_levels_in_a_row() {
     provinces(&world);
     world.write("customers.csv", CUSTOMERS, &people(&|it| it.replace(&postcode(0), "41001")));
     load(&world).unwrap();
-    let land = engine::vault::Vault::open(&world.instance).unwrap().geography().unwrap();
+    let land = vault::Vault::open(&world.instance).unwrap().geography().unwrap();
     let sevilla = land.sector_index("41001").unwrap();
     assert!(world.people().iter().all(|it| it.3 == sevilla));
     let region = land.sectors[usize::from(sevilla)].region;

@@ -2,8 +2,7 @@
 
 use std::cmp::Ordering;
 
-use engine::{Error, Result};
-use error::Code;
+use error::{Code, Error, Result};
 use publication::HIDDEN;
 use reference::for_sheet;
 use serde::Serialize;

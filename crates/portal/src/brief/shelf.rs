@@ -4,7 +4,7 @@ use std::cell::RefCell;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use engine::Result;
+use error::Result;
 use publication::dimension::{Dimension, dayparts};
 
 use publication::{ANY, MISSING, Manifest, OTHER, Period};

@@ -1,6 +1,6 @@
 //! A figure in earlier months. Months that were measured differently are never put side by side.
 
-use engine::Result;
+use error::Result;
 use publication::Manifest;
 use serde_json::{Value, json};
 

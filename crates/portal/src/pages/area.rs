@@ -12,11 +12,11 @@ use axum::Extension;
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Redirect, Response};
 use engine::run::{OWN_PRODUCT, Partner};
-use engine::{Error, Instance, Result};
-use error::Code;
+use error::{Code, Error, Result};
 use reference::{Level, OwnZone, Ring};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
+use vault::instance::Instance;
 
 use self::request::{Request, State};
 use crate::find;

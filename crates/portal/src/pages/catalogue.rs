@@ -12,7 +12,7 @@ pub async fn show(Extension(visit): Visiting) -> Answer {
     let tables = service.reading(&asker, |session, _| {
         let released = session.current(None)?;
         let released =
-            released.iter().map(Current::described).collect::<engine::Result<Vec<_>>>()?;
+            released.iter().map(Current::described).collect::<error::Result<Vec<_>>>()?;
         Ok([released, session.planner.views()].concat())
     });
     let tables = tables.await?;

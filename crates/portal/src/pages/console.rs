@@ -5,8 +5,7 @@
 use arrow::util::display::{ArrayFormatter, FormatOptions};
 use axum::Extension;
 use axum::response::{IntoResponse, Response};
-use engine::Error;
-use error::Code;
+use error::{Code, Error};
 use query::Database;
 use serde_json::{Value, json};
 use server::{Answered, Asker};
@@ -77,7 +76,7 @@ async fn outcome(visit: &Visit) -> Answer<Outcome> {
     let asker = Asker { within: within.map(str::parse).transpose()?, ..asker(visit)? };
     if step != "ask" {
         let quote = service.quote(&asker, sql.to_owned()).await?;
-        let people = asker.within.map(engine::policy::Within::people);
+        let people = asker.within.map(planning::policy::Within::people);
         let is_stored = quote.prices.iter().any(|it| it.within == people && it.rho.is_none());
         // A download is free only while its answer is stored.
         let is_free = quote.prices.is_empty() || step == "download" && is_stored;
@@ -92,7 +91,7 @@ async fn outcome(visit: &Visit) -> Answer<Outcome> {
     Ok(Outcome::Shown("answer", table(answered)?))
 }
 
-fn table(Answered { rows, notices }: Answered) -> engine::Result<Value> {
+fn table(Answered { rows, notices }: Answered) -> error::Result<Value> {
     let schema = rows.schema.clone();
     let columns = schema.fields().iter().take(SHOWN.1);
     let columns =

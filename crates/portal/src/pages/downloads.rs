@@ -9,8 +9,7 @@ use arrow::error::ArrowError;
 use axum::Extension;
 use axum::extract::Path;
 use axum::response::Response;
-use engine::Error;
-use error::{Code, io_error};
+use error::{Code, Error, io_error};
 use formats::{About, File, Licence, Tables};
 use publication::{Manifest, Measure, Weighted};
 use query::Table;
@@ -135,7 +134,7 @@ pub async fn export(
         // a user whose turns are all taken must not hold it.
         let (_alone, run) =
             (exporting.lock().unwrap_or_else(PoisonError::into_inner), service.run());
-        let summary = engine::product::named(&release.product)?.summary;
+        let summary = planning::product::named(&release.product)?.summary;
         let about = About { publisher: &run.instance.config.name, summary };
         let geography = Arc::clone(&run.policy.geography);
         let (publication, with) = (run.published(&release.id)?, (licence, geography));
@@ -149,7 +148,7 @@ pub async fn export(
 }
 
 /// The media type and the bytes of one file, or of the archive of several.
-fn packed(files: Vec<File>) -> engine::Result<(&'static str, Vec<u8>)> {
+fn packed(files: Vec<File>) -> error::Result<(&'static str, Vec<u8>)> {
     match <[File; 1]>::try_from(files) {
         Ok([file]) => Ok((file.kind.media_type(), file.bytes)),
         Err(files) => zipped(files.into_iter().map(|it| Ok((it.path, it.bytes))))

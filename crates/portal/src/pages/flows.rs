@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use axum::Extension;
 use axum::response::Response;
-use engine::Result;
+use error::Result;
 use publication::Manifest;
 
 use publication::dimension::Dimension;

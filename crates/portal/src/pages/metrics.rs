@@ -1,6 +1,6 @@
 //! The derived figures of a release: one metric at a time, with its intervals and its base.
 
-use engine::Result;
+use error::Result;
 use publication::dimension;
 use publication::{Manifest, Metric};
 use query::Current;

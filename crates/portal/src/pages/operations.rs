@@ -11,10 +11,10 @@ use axum::Extension;
 use axum::extract::Path;
 use axum::response::Response;
 use engine::status::Status;
-use engine::{Instance, Result};
-use error::io_error;
+use error::{Result, io_error};
 use jiff::Timestamp;
 use serde_json::{Value, json};
+use vault::instance::Instance;
 
 use super::shown::paged;
 use crate::page::{Answer, HTML, Page, Refusal, attachment};

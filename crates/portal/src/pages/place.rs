@@ -2,7 +2,7 @@
 
 use axum::Extension;
 use axum::response::Response;
-use engine::Result;
+use error::Result;
 use publication::dimension::Dimension;
 use reference::{Level, OwnZone};
 use serde_json::{Value, json};

@@ -2,10 +2,10 @@
 
 use access::{Act, Agreements};
 use axum::Extension;
-use engine::Result;
-use engine::policy::{Policy, explain};
 use engine::run::{Program, Run, of_access};
+use error::Result;
 use ledger::Record;
+use planning::policy::{Policy, explain};
 use publication::Period;
 use serde_json::json;
 
@@ -65,7 +65,7 @@ pub async fn budget(Extension(visit): Visiting) -> Answer {
 
 pub async fn requests(Extension(visit): Visiting) -> Answer {
     let values = visit.acting(Act::Approve, |visit, run| {
-        let mut all = engine::requests::list(run.instance)?;
+        let mut all = vault::requests::list(run.instance)?;
         all.reverse();
         Ok(json!({ "requests": paged(visit, &all) }))
     });

@@ -2,8 +2,8 @@
 
 use axum::Extension;
 use axum::extract::Path;
-use engine::Result;
 use engine::run::Use;
+use error::Result;
 use publication::dimension::Dimension;
 use publication::{Manifest, Metrics};
 use query::{Current, Table};
@@ -26,7 +26,7 @@ const CHOICES: usize = 400;
 pub fn listed(products: &[Current]) -> Vec<Value> {
     let one = |it: &Current| {
         let months: Vec<&str> = it.manifests.iter().rev().map(|it| it.period.as_str()).collect();
-        let summary = engine::product::named(it.product).map(|it| it.summary).ok();
+        let summary = planning::product::named(it.product).map(|it| it.summary).ok();
         json!({ "name": it.product, "summary": summary, "months": months, "is_instant": shown::is_instant(it.product) })
     };
     products.iter().map(one).collect()

@@ -6,8 +6,9 @@ use axum::Extension;
 use axum::extract::Path;
 use axum::http::header;
 use axum::response::{IntoResponse, Response};
-use engine::{requests, texts};
+use engine::texts;
 use serde_json::{Value, json};
+use vault::requests;
 
 use super::shown::paged;
 use crate::page::{Answer, HTML, Page, Refusal, compressed};

@@ -2,8 +2,8 @@
 
 use axum::Extension;
 use axum::response::Response;
-use engine::Result;
 use engine::run::Places;
+use error::Result;
 use publication::dimension::Dimension;
 use reference::{Level, OwnZone};
 use serde_json::{Value, json};

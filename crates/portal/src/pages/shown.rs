@@ -1,7 +1,7 @@
 //! What several pages show: lists in pages, cells with the names of their places, and the facts of a release.
 
-use engine::Result;
 use engine::run::Partner;
+use error::Result;
 use publication::dimension::Dimension;
 use publication::{Manifest, SHARE_COLUMNS, View, Weighted};
 use query::{Current, Table};
@@ -47,7 +47,7 @@ pub fn tables(product: &Current, release: &Manifest) -> Result<Vec<Table>> {
 
 /// The text that says whom a measure counts. Shares are never weighted, and visitors from abroad are no customers.
 pub fn whom(release: &Manifest, measure: &str) -> Option<&'static str> {
-    let view = engine::product::named(&release.product).map(|it| it.view).ok();
+    let view = planning::product::named(&release.product).map(|it| it.view).ok();
     let is_weighted = is_weighted(release) && !SHARE_COLUMNS.contains(&measure);
     match view {
         Some(View::Inbound) => None,
@@ -68,12 +68,12 @@ pub fn is_ranked(by: Dimension, cells: usize) -> bool {
 
 /// Whether a product counts people at an instant, so that a part of the day stands for the hour in its middle.
 pub fn is_instant(product: &str) -> bool {
-    engine::product::named(product).is_ok_and(|it| it.view == View::Present)
+    planning::product::named(product).is_ok_and(|it| it.view == View::Present)
 }
 
 /// The section of the texts that names a product's measures: `presence` counts active phones, and not who is there.
 pub fn words(product: &str) -> &'static str {
-    let view = engine::product::named(product).map(|it| it.view);
+    let view = planning::product::named(product).map(|it| it.view);
     match view {
         Ok(View::Presence) => "phones",
         _ if publication::is_footfall(product) => "non_residents",

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use axum::Extension;
 use axum::response::Response;
-use engine::Result;
+use error::Result;
 use publication::dimension::Dimension;
 use reference::Site;
 use serde_json::json;

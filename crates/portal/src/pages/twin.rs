@@ -2,7 +2,7 @@
 
 use axum::Extension;
 use axum::response::Response;
-use engine::Result;
+use error::Result;
 use serde_json::json;
 
 use crate::page::{Answer, CSV, Page, Refusal, attachment};

@@ -3,8 +3,7 @@
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
-use engine::{Error, Result};
-use error::{Code, io_error};
+use error::{Code, Error, Result, io_error};
 use reqwest::Url;
 use serde::Deserialize;
 

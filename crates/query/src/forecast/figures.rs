@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use engine::policy::{Expected, Policy};
-use engine::vault::Snapshot;
-use engine::vault::population::Population;
+use planning::policy::{Expected, Policy};
 use publication::dimension::{Codes, Dimension};
 use publication::{Measure, Publication, View};
 use reference::Level;
+use vault::Snapshot;
+use vault::population::Population;
 
 use super::homes::Homes;
 use super::model::Model;

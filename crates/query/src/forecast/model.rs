@@ -5,13 +5,13 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
-use engine::policy::Expected;
-use engine::vault::Snapshot;
 use jiff::civil::Date;
+use planning::policy::Expected;
 use publication::View;
 use publication::amounts::{LENGTH, Ranges};
 use publication::dimension::{Codes, DAY_TYPES, Dimension, Role, UNKNOWN};
 use reference::Level;
+use vault::Snapshot;
 
 use super::habits::{self, Share, reach};
 use super::homes::{Homes, Place};

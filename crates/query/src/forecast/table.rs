@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use engine::plan::{Family, Marginal, PrivatePlan};
+use planning::plan::{Family, Marginal, PrivatePlan};
 use publication::amounts::{filters_of_rows, total_of};
 use publication::dimension::Dimension;
 use publication::{Cohort, Filter, JointFilter, View};

@@ -2,8 +2,9 @@
 
 use std::collections::HashMap;
 
-use engine::{product, publish};
+use engine::publish;
 use ledger::disk::Machine;
+use planning::product;
 use publication::dimension::Dimension;
 use publication::pools::ReleasePools;
 use publication::scan::{Cells, Column};

@@ -6,8 +6,8 @@ use std::fmt;
 use std::sync::Arc;
 
 use access::{Agreement, Use};
-use engine::product;
 use engine::run::{Partner, Places, Run};
+use planning::product;
 use serde::Serialize;
 
 use super::{Current, Released};

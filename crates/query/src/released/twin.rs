@@ -11,10 +11,10 @@ use arrow::array::{ArrayRef, RecordBatch, StringArray};
 use arrow::compute::cast;
 use arrow::datatypes::{Field, Schema};
 use csv::StringRecord;
-use engine::product;
 use engine::run::{Partner, Run};
 use error::Code;
 use parquet::arrow::ArrowWriter;
+use planning::product;
 use publication::{HIDDEN, Manifest};
 
 use super::part::{Part, Sight};

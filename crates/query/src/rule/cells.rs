@@ -1,7 +1,7 @@
 //! Q14: a question has a bounded number of cells.
 
-use engine::plan::QUESTION_CELLS_MAX;
 use error::Code;
+use planning::plan::QUESTION_CELLS_MAX;
 
 use super::Rule;
 use crate::error::Error;

@@ -9,13 +9,13 @@ use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::OnceLock;
 
-use engine::plan::PrivatePlan;
-use engine::report::thousands;
 use engine::run::Use;
-use engine::vault::Vault;
 use error::Code;
+use pages::report::thousands;
+use planning::plan::PrivatePlan;
 use privacy::Rho;
 use publication::{Manifest, Period, View};
+use vault::Vault;
 
 use super::QuerySession;
 use crate::answer::float;

@@ -2,8 +2,8 @@
 //!
 //! Both follow from the statement, the policy, the ledger and published releases; nothing is counted or charged.
 
-use engine::policy::{Within, questions};
 use engine::run::Use;
+use planning::policy::{Within, questions};
 use privacy::{Budget, CellLimit};
 use serde::Serialize;
 

@@ -2,11 +2,11 @@
 
 use arrow::array::{AsArray, RecordBatch};
 use arrow::datatypes::{Float64Type, Int64Type};
-use engine::Sealed;
-use engine::plan::PrivatePlan;
 use engine::publish;
-use engine::release::release;
 use ledger::{ChargeRequest, CheckpointSigner, Ledger, PlanHash};
+use measurement::count::Sealed;
+use measurement::release::release;
+use planning::plan::PrivatePlan;
 use privacy::{AmountClass, SeededEntropy};
 use publication::dimension::Dimension;
 use publication::{Publication, Sheet};

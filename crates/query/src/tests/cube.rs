@@ -16,7 +16,7 @@ fn priced(planner: &Planner<'_>, sql: &str) -> Priced {
 fn answer(of: &Priced, people: &[Option<i64>]) -> (Arc<Manifest>, Publication) {
     let plan = &of.plan;
     let (family, marginal) = plan.marginals().next().unwrap();
-    let keys = engine::plan::PrivatePlan::dimensions(family, marginal);
+    let keys = planning::plan::PrivatePlan::dimensions(family, marginal);
     let row = |(cell, people): (u64, &Option<i64>)| Row {
         level: Word::from(marginal.name.as_str()),
         labels: plan.labels(&keys, cell).into_iter().map(Word::from).collect(),

@@ -2,9 +2,9 @@
 
 use std::fs;
 
-use engine::policy::Policy;
 use engine::run::Run;
 use engine::status::Status;
+use planning::policy::Policy;
 use privacy::Budget;
 use query::Paid;
 

@@ -267,7 +267,7 @@ fn what_was_published_stands_whoever_objects_and_whatever_comes_later() {
     // Somebody who is there, and somebody who is not.
     for id in ["north-a-000001", "nobody-000001"] {
         let objection = ingest::rights::Request::Object;
-        let clock = engine::SystemClock;
+        let clock = vault::clock::SystemClock;
         ingest::rights::leave_out(&operator.instance, id, objection, &clock).unwrap();
         let again = operator.in_session(|session| [ask(session, days), ask(session, homes)]);
         assert_eq!(again, first.clone().map(|it| (it.0, 0)), "{id}");

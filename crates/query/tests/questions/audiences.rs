@@ -4,10 +4,10 @@ use std::fs;
 use std::num::NonZeroU64;
 use std::sync::LazyLock;
 
-use engine::policy::Policy;
-use engine::product::{self, edit::repriced};
-use engine::vault::{Snapshot, Vault};
+use planning::policy::Policy;
+use planning::product::{self, edit::repriced};
 use publication::{ALL, Publication, Word};
+use vault::{Snapshot, Vault};
 
 use super::replay::without_noise;
 use super::wire::rows;
@@ -60,7 +60,7 @@ static WORLD: LazyLock<World> = LazyLock::new(|| {
 });
 
 /// The operator with one product, whose every price is ρ 0.02, after a change to its file.
-fn operator(product: &str, change: impl Fn(String) -> String) -> engine::Result<Operator> {
+fn operator(product: &str, change: impl Fn(String) -> String) -> error::Result<Operator> {
     let mut operator = Operator::copy(&WORLD.instance);
     let folder = operator.instance.policy_dir();
     product::write_preset(&folder, NonZeroU64::new(10).unwrap()).unwrap();

@@ -5,15 +5,17 @@ use std::fs;
 use std::num::NonZeroU64;
 use std::path::{Path, PathBuf};
 
-use engine::count::{Constants, Counting, Effort, count_all, count_here, count_with};
-use engine::policy::Policy;
 use engine::run::{Batch, priced, read_ledger};
-use engine::vault::Vault;
-use engine::vault::shelf::Shelf;
-use engine::{Instance, SystemClock, product};
 use ingest::rights::{Request, leave_out};
+use measurement::count::{Constants, Counting, Effort, count_all, count_here, count_with};
+use planning::policy::Policy;
+use planning::product;
 use privacy::BoundingKey;
 use publication::{Period, Publication};
+use vault::Vault;
+use vault::clock::SystemClock;
+use vault::instance::Instance;
+use vault::shelf::Shelf;
 
 use super::frozen::{PRODUCTS, unpacked};
 use super::world::Operator;
@@ -203,7 +205,7 @@ fn derived_stays_are_encrypted_follow_objections_and_go_with_an_erasure() {
     assert!(
         before.len() == 5 && before.iter().all(|it| fs::read(it).unwrap().starts_with(b"QENC1"))
     );
-    assert!(before.iter().all(|it| engine::keys::Kept::of(it) == engine::keys::Kept::Stays));
+    assert!(before.iter().all(|it| vault::keys::Kept::of(it) == vault::keys::Kept::Stays));
     let ids: Vec<String> = (0..500).map(|it| format!("silent-{it:06}")).collect();
     leave_out(&operator.instance, &ids.join("\n"), Request::Object, &SystemClock).unwrap();
     assert!((950..1_050).contains(&people("07")));

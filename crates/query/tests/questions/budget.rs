@@ -2,13 +2,14 @@
 
 use std::fs;
 
-use engine::vault::Vault;
-use engine::{Result, SystemClock};
+use error::Result;
 use ingest::{IngestOptions, ingest};
 use privacy::Budget;
 use publication::Publication;
 use publication::View;
 use query::Paid;
+use vault::Vault;
+use vault::clock::SystemClock;
 
 use super::wire::rows;
 use super::within::in_session;

@@ -3,10 +3,10 @@
 use std::fs;
 
 use engine::evidence::{day, store};
-use engine::policy::{EvidenceRule, Policy};
 use engine::run::RegisterReader;
-use engine::{Clock, SystemClock};
 use ledger::evidence::{Evidence, HTML, JSON, Outcome, Problem, Wanted};
+use planning::policy::{EvidenceRule, Policy};
+use vault::clock::{Clock, SystemClock};
 
 use super::world::{Operator, partner};
 

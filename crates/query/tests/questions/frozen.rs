@@ -7,14 +7,14 @@
 use std::path::Path;
 use std::process::Command;
 
-use engine::Instance;
-use engine::plan::PrivatePlan;
-use engine::policy::Policy;
 use engine::run::{Partner, Program, Run};
-use engine::vault::Vault;
+use planning::plan::PrivatePlan;
+use planning::policy::Policy;
 use publication::Publication;
 use query::{Database, QuerySession, SnapshotCache};
 use tempfile::TempDir;
+use vault::Vault;
+use vault::instance::Instance;
 
 fn short(bytes: &[u8]) -> String {
     blake3::hash(bytes).to_hex()[..16].to_owned()
@@ -31,7 +31,7 @@ pub fn unpacked() -> TempDir {
     assert!(tar.arg("-xzf").arg(archive).current_dir(&folder).status().unwrap().success());
     // Frozen figures need frozen masts, and the upgrade to format 7 would shut further ones.
     let instance = Instance::open_older(&folder.path().join("data")).unwrap();
-    engine::instance::format::state_current(&instance).unwrap();
+    vault::instance::format::state_current(&instance).unwrap();
     folder
 }
 

@@ -6,9 +6,9 @@ use std::path::PathBuf;
 use std::sync::Mutex;
 
 use engine::run::{Run, read_ledger};
-use engine::{Clock, SystemClock};
 use ingest::rights::{Request, leave_out};
 use query::{Database, QuerySession, SnapshotCache};
+use vault::clock::{Clock, SystemClock};
 
 use super::super::door::files_below;
 use super::world::{Operator, partner};
@@ -23,7 +23,7 @@ fn visits(operator: &Operator) -> Vec<PathBuf> {
     files
 }
 
-fn ask(session: &QuerySession<'_>) -> engine::Result<()> {
+fn ask(session: &QuerySession<'_>) -> error::Result<()> {
     session.answer(&session.decide(ASKED)?).map(drop)
 }
 

@@ -3,7 +3,7 @@
 use std::sync::LazyLock;
 
 use arrow::array::{AsArray, Int64Array};
-use engine::product;
+use planning::product;
 use publication::{Inference, Manifest};
 
 use super::stays::{HOME, SHOP, WORK};
@@ -118,9 +118,8 @@ fn a_calibration_reads_only_the_people_who_pay_and_is_not_published_without_a_qu
     operator.in_session(|session| {
         let decision = session.decide(elsewhere).unwrap();
         let plan = decision.plans().next().unwrap();
-        let whole =
-            engine::vault::Vault::open(&operator.instance).unwrap().snapshot(plan.period).unwrap();
-        let fewer = engine::vault::Snapshot { excluded: (0..100).collect(), ..whole.clone() };
+        let whole = vault::Vault::open(&operator.instance).unwrap().snapshot(plan.period).unwrap();
+        let fewer = vault::Snapshot { excluded: (0..100).collect(), ..whole.clone() };
         let [one, other] = [&whole, &fewer].map(|it| super::replay::exact_draws(plan, it));
         assert!(
             plan.strata(&whole).is_some() && one == other,

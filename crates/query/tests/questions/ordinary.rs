@@ -1,8 +1,8 @@
 //! Ordinary statements whose answers the generator cannot judge: hidden parts, the calendar, stays, and the notices.
 
-use engine::clock::Clock;
 use engine::run::Run;
 use query::{Database, Notices, QuerySession, SnapshotCache};
+use vault::clock::Clock;
 
 use super::readers::{READERS, nearly_exact};
 use super::towns::TOWNS;

@@ -31,7 +31,7 @@ fn refusals_decisions_and_prices_are_the_same_bytes_without_one_person() {
             for (kind, sql) in &all {
                 let said = |session: &query::QuerySession<'_>| {
                     let decision = session.decide(sql)?;
-                    engine::Result::Ok(format!(
+                    error::Result::Ok(format!(
                         "{} {:?}",
                         decision.is_free(),
                         session.cost(&decision)?
@@ -39,7 +39,7 @@ fn refusals_decisions_and_prices_are_the_same_bytes_without_one_person() {
                 };
                 let (one, other) = (said(one), said(other));
                 assert_eq!(one.is_err(), *kind == "refuse_", "{sql}");
-                let text = |it: engine::Result<String>| it.unwrap_or_else(|it| it.to_string());
+                let text = |it: error::Result<String>| it.unwrap_or_else(|it| it.to_string());
                 assert_eq!(text(one).as_bytes(), text(other).as_bytes(), "{sql}");
             }
         });

@@ -3,7 +3,8 @@
 
 use std::sync::LazyLock;
 
-use engine::{Result, product};
+use error::Result;
+use planning::product;
 
 use super::wire::rows;
 use super::world::{Operator, generous};

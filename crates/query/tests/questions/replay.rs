@@ -13,19 +13,20 @@ use std::collections::BTreeSet;
 use std::fmt::Write;
 
 use datafusion::functions_aggregate::all_default_aggregate_functions;
-use engine::count::{Counting, bound_and_count, count_here};
-use engine::plan::PrivatePlan;
-use engine::release::{release, release_after_totals, release_calibrated};
+use engine::publish;
 use engine::run::{Due, Partner, Program, Run};
-use engine::vault::Snapshot;
-use engine::{product, publish};
 use ledger::{ChargeRequest, CheckpointSigner, Ledger, PlanHash};
+use measurement::count::{Counting, bound_and_count, count_here};
+use measurement::release::{release, release_after_totals, release_calibrated};
+use planning::plan::PrivatePlan;
+use planning::product;
 use privacy::consistency::Stretch;
 use privacy::{BoundingKey, Budget, Draw, Entropy, EntropyFailed, Rho, SeededEntropy};
 use publication::Publication;
 use query::view::{self, Meaning};
 use query::{Database, QuerySession, SnapshotCache};
 use tempfile::TempDir;
+use vault::Snapshot;
 
 use self::worlds::{WORLDS, Worlds, policy_of};
 
@@ -245,7 +246,7 @@ fn the_lines_of_every_plan_add_up_to_its_charge() {
         for totals in ["coarse_totals = false", "coarse_totals = true"] {
             let policy = policy_of(name, |it| it.replace("coarse_totals = false", totals));
             let plan = policy.plan(name, &WORLDS.whole, None).unwrap();
-            let lines = engine::policy::lines(&plan, None, None).unwrap();
+            let lines = planning::policy::lines(&plan, None, None).unwrap();
             let sum = lines.iter().map(|it| it.cost).fold(Budget::ZERO, Budget::saturating_add);
             assert_eq!(sum, plan.cost().unwrap(), "{name}");
         }

@@ -3,15 +3,15 @@
 use std::collections::BTreeMap;
 use std::fs;
 
-use engine::count::{Constants, Counting, Sealed, count_here, homes_for_next_month};
-use engine::plan::{Family, Marginal, PrivatePlan, Rules};
-use engine::vault::{Snapshot, Vault};
 use fastrand::Rng;
 use ingest::geography::Chosen;
+use measurement::count::{Constants, Counting, Sealed, count_here, homes_for_next_month};
+use planning::plan::{Family, Marginal, PrivatePlan, Rules};
 use privacy::{BoundingKey, CellLimit, Floor};
 use publication::View;
 use publication::dimension::{Codes, Dimension};
 use reference::{Atlas, OwnZone, Point, Shape};
+use vault::{Snapshot, Vault};
 
 use crate::door::{CELLS, CUSTOMERS, EVENTS, WEB, World, milliseconds, web};
 
@@ -70,7 +70,7 @@ impl Town {
         if let Some(chosen) = chosen {
             chosen.unwrap().store(&world.instance).unwrap();
         }
-        engine::product::write_templates(&world.instance.policy_dir()).unwrap();
+        planning::product::write_templates(&world.instance.policy_dir()).unwrap();
         let policy = world.instance.policy_dir().join("policy.toml");
         fs::write(
             &policy,
@@ -141,14 +141,14 @@ impl Town {
         let file = world.write("../sensitive_places.csv", "latitude,longitude,radius_m", &rows);
         let options =
             ingest::IngestOptions { period: "2026-07".parse().ok(), ..Default::default() };
-        ingest::ingest(&world.instance, &[file], &options, &engine::SystemClock, &mut |_| ())
+        ingest::ingest(&world.instance, &[file], &options, &vault::clock::SystemClock, &mut |_| ())
             .unwrap();
     }
 }
 
 /// The people of a view by one dimension of its rows.
 fn count(snapshot: &Snapshot, codes: &Codes, view: View, by: Dimension) -> Sealed {
-    let calls = engine::plan::Sum {
+    let calls = planning::plan::Sum {
         measure: publication::Measure::Calls,
         cap: Some(50),
         most: None,

@@ -3,7 +3,7 @@
 use std::fs;
 use std::num::NonZeroU64;
 
-use engine::product;
+use planning::product;
 use publication::{Manifest, VisitRule, WebMethod};
 use query::QuerySession;
 

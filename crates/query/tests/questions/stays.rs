@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use arrow::util::display::array_value_to_string;
-use engine::product;
+use planning::product;
 
 use super::world::{Operator, generous, number_of};
 use crate::door::{CELLS, CUSTOMERS, EVENTS, World, cell, event};

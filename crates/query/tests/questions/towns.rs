@@ -3,8 +3,8 @@
 
 use std::sync::LazyLock;
 
-use engine::product;
 use ingest::own_zones::{self, Adding};
+use planning::product;
 use reference::{Geography, Shape};
 
 use super::stays::{HOME, SHOP, WORK};

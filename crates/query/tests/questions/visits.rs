@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::num::NonZeroU64;
 
-use engine::policy::Policy;
-use engine::product;
+use planning::policy::Policy;
+use planning::product;
 use simulator::Format;
 
 use super::super::door::{CUSTOMERS, WEB, World, adult, postcode, web};

@@ -12,7 +12,7 @@ use query::QuerySession;
 use sqllogictest::{DB, DBOutput, DefaultColumnType};
 
 /// The response to a statement.
-type Said = engine::Result<DBOutput<DefaultColumnType>>;
+type Said = error::Result<DBOutput<DefaultColumnType>>;
 
 /// A connection: statements go to a session that answers one after the other.
 #[derive(Clone)]
@@ -34,7 +34,7 @@ impl Wire {
 }
 
 impl DB for Wire {
-    type Error = engine::Error;
+    type Error = error::Error;
     type ColumnType = DefaultColumnType;
 
     fn run(&mut self, sql: &str) -> Said {

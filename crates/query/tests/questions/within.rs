@@ -138,7 +138,7 @@ fn ask_until_refused(within: &str) -> u32 {
             "SELECT COUNT(DISTINCT subscriber_id) FROM visit WHERE site IN ('{one}', '{other}')"
         )
     });
-    let asked = |session: &QuerySession<'_>, sql: &str| -> engine::Result<bool> {
+    let asked = |session: &QuerySession<'_>, sql: &str| -> error::Result<bool> {
         let answer = session.answer(&session.decide(sql)?)?;
         Ok(answer.paid.iter().any(|it| it.charged != Budget::ZERO))
     };

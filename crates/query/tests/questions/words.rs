@@ -2,9 +2,9 @@
 
 use std::fs;
 
-use engine::policy::{Policy, explain};
-use engine::product;
 use engine::run::{Partner, Program, Run, read_ledger};
+use planning::policy::{Policy, explain};
+use planning::product;
 use query::{Database, QuerySession, SnapshotCache};
 
 use super::super::door::{CELLS, CUSTOMERS, EVENTS, WEB, World, adult, event, web};

@@ -7,14 +7,14 @@ use std::fs;
 use std::path::Path;
 use std::sync::OnceLock;
 
-use engine::Result;
-use engine::instance::Instance;
-use engine::policy::Policy;
-use engine::product;
 use engine::run::{Partner, Program, Run};
+use error::Result;
+use planning::policy::Policy;
+use planning::product;
 use query::{Database, QuerySession, SnapshotCache};
 use reference::Geography;
 use tempfile::TempDir;
+use vault::instance::Instance;
 
 use crate::door::{CELLS, CUSTOMERS, EVENTS, WEB, World, cell, event, web};
 

@@ -1,8 +1,8 @@
 //! Own zones from shapes to answers and releases, for the groups of `stays`.
 
-use engine::policy::Policy;
 use engine::run::{Partner, Party, Who};
 use ingest::own_zones::{self, Adding};
+use planning::policy::Policy;
 use query::{Database, QuerySession, SnapshotCache};
 use reference::{Geography, Shape};
 

@@ -5,12 +5,13 @@ use std::path::Path;
 
 use access::Agreements;
 use clap::Subcommand;
-use engine::policy::Policy;
 use engine::run::{Checked, Proposal, agreements, of_access};
-use engine::{Clock, Error, Instance, Result, SystemClock};
-use error::Code;
+use error::{Code, Error, Result};
+use planning::policy::Policy;
 use query::Outlook;
 use serde_json::{Value, json};
+use vault::clock::{Clock, SystemClock};
+use vault::instance::Instance;
 
 use crate::command::decide::{Deciding, with_run};
 use crate::output::Output;

@@ -5,8 +5,10 @@ use std::path::{Path, PathBuf};
 use backup::Made;
 use backup::custody::Custody;
 use clap::Args;
-use engine::{Instance, Result, SystemClock};
+use error::Result;
 use serde::Serialize;
+use vault::clock::SystemClock;
+use vault::instance::Instance;
 
 use crate::command::{custody, thousands, waiting};
 use crate::output::Output;

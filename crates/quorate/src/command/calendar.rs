@@ -2,9 +2,9 @@
 
 use std::fmt::Write;
 
-use engine::Result;
-use engine::policy::{self, MONTHS, Policy, ProductPolicy, month_name};
-use engine::report::bound;
+use error::Result;
+use pages::report::bound;
+use planning::policy::{self, MONTHS, Policy, ProductPolicy, month_name};
 use privacy::{Budget, accounting, conversion};
 use serde_json::{Value, json};
 

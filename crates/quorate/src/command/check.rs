@@ -6,12 +6,13 @@ use std::path::Path;
 use clap::Subcommand;
 use engine::evidence::{self, Current};
 use engine::law::{self, Finding, RULES};
-use engine::policy::Policy;
-use engine::{Clock, Error, Instance, Result, SystemClock};
-use error::Code;
+use error::{Code, Error, Result};
 use ingest::retention::{Mode, purge};
 use ledger::evidence::{Section, Subject, Topic};
+use planning::policy::Policy;
 use serde_json::{Value, json};
+use vault::clock::{Clock, SystemClock};
+use vault::instance::Instance;
 
 use crate::command::user::accounts;
 use crate::command::{code_hash, local_day, officer, today};

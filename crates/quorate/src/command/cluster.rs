@@ -7,15 +7,14 @@ use std::path::{Path, PathBuf};
 
 use clap::{Args, Subcommand, ValueEnum};
 use cluster::{Identity, Role};
-use engine::instance::Config;
-use engine::policy::Policy;
-use engine::vault::ranges;
-use engine::workers::{Done, Job, Workers};
-use engine::{Error, Instance, Result};
-use error::{Code, io_error};
+use error::{Code, Error, Result, io_error};
 use jiff::ToSpan;
+use planning::policy::Policy;
 use publication::Period;
 use serde_json::json;
+use vault::instance::{Config, Instance};
+use vault::ranges;
+use vault::workers::{Done, Job, Workers};
 
 use crate::command::{code_hash, local_day, thousands};
 use crate::output::Output;
@@ -158,7 +157,7 @@ impl Cluster {
             )
             .remedy("confirm with --yes")),
             Self::Revoke { yes: true } => {
-                engine::keys::end_cluster_authority(&instance)?;
+                vault::keys::end_cluster_authority(&instance)?;
                 output.result(&json!({ "revoked": true }), || {
                     "revoked: issue new certificates for the scheduler and every worker, and start them again".to_owned()
                 })

@@ -3,13 +3,12 @@
 use std::path::Path;
 
 use clap::Subcommand;
-use engine::instance::{self, Nightly};
-use engine::policy::Policy;
 use engine::run::{Program, Run, agreements};
 use engine::status::{Loads, ReleaseState, releases};
-use engine::{Error, Instance, Result};
-use error::Code;
+use error::{Code, Error, Result};
+use planning::policy::Policy;
 use serde_json::json;
+use vault::instance::{self, Instance, Nightly};
 
 use crate::command::{PROGRAM, code_hash_for};
 use crate::output::Output;

@@ -5,9 +5,10 @@ use std::path::{Path, PathBuf};
 
 use backup::custody::{self, Custody};
 use clap::Args;
-use engine::{Error, Instance, Result, SystemClock};
-use error::Code;
+use error::{Code, Error, Result};
 use serde_json::json;
+use vault::clock::SystemClock;
+use vault::instance::Instance;
 
 use crate::command::user::unseen;
 use crate::output::Output;

@@ -4,15 +4,16 @@
 
 use access::{Accounts, Happened, Officer};
 use clap::Args;
-use engine::policy::{Policy, figures, lines};
 use engine::run::{
     PolicyDifference, PolicyEffect, Program, Proposal, Run, all_lives, notices, of_access,
     read_ledger,
 };
-use engine::{Instance, Result};
+use error::Result;
+use planning::policy::{Policy, figures, lines};
 use publication::{Days, Period};
 use serde_json::json;
 use server::mirror::recall;
+use vault::instance::Instance;
 
 use crate::command::user::{accounts, officer};
 use crate::command::{PROGRAM, code_hash, waiting};

@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use clap::{Args, value_parser};
-use engine::Result;
+use error::Result;
 
 use crate::demo;
 use crate::output::Output;

@@ -6,10 +6,11 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 use engine::run::{lost, read_ledger, verify_ledger};
-use engine::vault::Vault;
-use engine::{Error, Instance, Result, SystemClock};
-use error::Code;
+use error::{Code, Error, Result};
 use serde_json::json;
+use vault::Vault;
+use vault::clock::SystemClock;
+use vault::instance::Instance;
 
 use crate::output::Output;
 use machine::Machine;
@@ -61,7 +62,7 @@ fn found(instance: &Instance) -> Result<Vec<Error>> {
     // Without the ledger nobody knows what should be there.
     let releases = if ledger.is_some() { Vec::new() } else { lost(instance)? };
     let vault = Vault::open(instance).and_then(|it| it.check());
-    let keys = engine::keys::check(instance).err();
+    let keys = vault::keys::check(instance).err();
     Ok(rights.into_iter().chain(ledger).chain(releases).chain(vault.err()).chain(keys).collect())
 }
 

@@ -11,16 +11,16 @@ use std::path::Path;
 
 use access::Trail;
 use clap::{ArgGroup, Args};
-use engine::policy::{Policy, Within};
 use engine::run::{Partner, Program, Run};
-use engine::vault::Vault;
-use engine::{Error, Instance, Result};
-use error::Code;
+use error::{Code, Error, Result};
 use jiff::ToSpan;
 use jiff::civil::Date;
+use planning::policy::{Policy, Within};
 use publication::{Period, View};
 use query::{Database, QuerySession, SnapshotCache};
 use reference::{Atlas, Level, Point};
+use vault::Vault;
+use vault::instance::Instance;
 
 use crate::command::{PROGRAM, code_hash, waiting};
 use crate::output::Output;

@@ -4,10 +4,10 @@ use std::fmt::Write;
 use std::path::PathBuf;
 
 use clap::Args;
-use engine::policy::{self, Fitted, Policy};
-use engine::{Error, Instance, Result};
-use error::Code;
+use error::{Code, Error, Result};
+use planning::policy::{self, Fitted, Policy};
 use serde_json::{Value, json};
+use vault::instance::Instance;
 
 use crate::command::plan::{PlanArguments, Scope, outline};
 use crate::output::Output;

@@ -7,11 +7,13 @@ use std::path::Path;
 use std::process::ExitCode;
 
 use clap::Args;
-use engine::policy::Policy;
 use engine::run::{Proposal, freeze, record_freezes};
-use engine::{Instance, Result, SystemClock};
+use error::Result;
+use planning::policy::Policy;
 use serde_json::json;
 use server::mirror::recall;
+use vault::clock::SystemClock;
+use vault::instance::Instance;
 
 use crate::command::decide::{Deciding, with_run};
 use crate::command::waiting;

@@ -5,9 +5,10 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::Args;
-use engine::instance::Config;
-use engine::{Instance, Result, SystemClock};
+use error::Result;
 use ingest::{FileReport, IngestOptions, IngestReport, Progress, Purpose};
+use vault::clock::SystemClock;
+use vault::instance::{Config, Instance};
 
 use crate::command::thousands;
 use crate::output::Output;

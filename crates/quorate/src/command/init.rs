@@ -8,11 +8,13 @@ use std::num::NonZeroU64;
 use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
-use engine::policy::{self, Policy};
-use engine::report::bound;
-use engine::{Instance, Result, product};
+use error::Result;
+use pages::report::bound;
+use planning::policy::{self, Policy};
+use planning::product;
 use privacy::conversion;
 use serde_json::json;
+use vault::instance::Instance;
 
 use crate::output::Output;
 
@@ -59,7 +61,7 @@ impl Preset {
 }
 
 fn time_zone(name: &str) -> std::result::Result<String, &'static str> {
-    engine::clock::time_zone(name)
+    vault::clock::time_zone(name)
         .map(|_| name.to_owned())
         .map_err(|_| "give a name from the IANA database, such as Europe/Madrid")
 }
@@ -88,7 +90,7 @@ impl Init {
         let mut zones = chosen.map(|it| geography::describe(&it.geography)).unwrap_or_default();
         if let Some(timezone) = self.timezone.as_ref().or(locale.as_ref().map(|it| &it.timezone)) {
             let country = locale.as_ref().and_then(|it| it.country.as_deref());
-            engine::instance::set_locale(&instance.root, timezone, country)?;
+            vault::instance::set_locale(&instance.root, timezone, country)?;
             zones += &format!(
                 "time zone {timezone}, phone numbers of {}: if either is wrong, change it in quorate.toml before the first load\n",
                 country.unwrap_or("GB")
@@ -97,10 +99,7 @@ impl Init {
         let write =
             if self.fixed_prices { product::write_preset } else { product::write_catalogue };
         write(&instance.policy_dir(), self.preset.times())?;
-        policy::name_levels(
-            &instance.policy_dir(),
-            &engine::vault::Vault::open(&instance)?.levels()?,
-        )?;
+        policy::name_levels(&instance.policy_dir(), &vault::Vault::open(&instance)?.levels()?)?;
         let policy = Policy::read(&instance)?;
         self.nightly.write(&instance)?;
         output.result(&json!({ "dir": instance.root, "keys": instance.config.keys_dir }), || {

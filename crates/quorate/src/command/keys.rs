@@ -4,11 +4,12 @@ use std::fmt::Write;
 use std::path::Path;
 
 use clap::Subcommand;
-use engine::keys::life::{self, Early, KeyState};
-use engine::{Error, Instance, Result, Today};
-use error::Code;
+use error::{Code, Error, Result};
 use publication::Period;
 use serde_json::json;
+use vault::instance::Instance;
+use vault::keys::Today;
+use vault::keys::life::{self, Early, KeyState};
 
 use crate::command::{custody, today};
 use crate::output::Output;

@@ -8,16 +8,17 @@ use std::path::Path;
 use clap::builder::PossibleValuesParser;
 use clap::{Args, Subcommand, value_parser};
 use engine::evidence::{self, Current, Found};
-use engine::policy::{Approval, Policy, ProductPolicy, at, times};
-use engine::{Clock, Error, Instance, Result, SystemClock};
-use error::Code;
+use error::{Code, Error, Result};
 use jiff::ToSpan;
 use lab::{
     Attack, Engine, Facts, LabError, OF_ENGINE, OF_NOISE, PolicyFiles, Report, Session, Verdict,
 };
 use ledger::evidence::{HTML, Subject};
+use planning::policy::{Approval, Policy, ProductPolicy, at, times};
 use privacy::Budget;
 use serde_json::json;
+use vault::clock::{Clock, SystemClock};
+use vault::instance::Instance;
 
 use crate::command::check::{current, section};
 use crate::command::{PROGRAM, code_hash, program_path};
@@ -98,7 +99,7 @@ impl Evidence {
     fn run(self, instance: &Instance, output: &Output) -> Result<()> {
         let policy = Policy::read(instance)?;
         // A missing key is reported now, and not after minutes of attacks.
-        engine::keys::checkpoint_signer(instance)?;
+        vault::keys::checkpoint_signer(instance)?;
         let duties = section(instance, &policy)?;
         let (report, engine) = self.rounds.play(Some(&policy), |_| true)?;
         let engine = engine.ok_or_else(|| Error::fault(Code::F28, "no town was released"))?;

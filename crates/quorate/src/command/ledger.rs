@@ -6,16 +6,16 @@ use std::fmt::Write;
 use std::path::{Path, PathBuf};
 
 use clap::{Args, Subcommand};
-use engine::keys::checkpoint_signer;
-use engine::report::bound;
 use engine::run::{ledger_error, read_ledger, verify_ledger};
-use engine::vault::Vault;
-use engine::{Error, Instance, Result, policy};
-use error::Code;
-use error::io_error;
+use error::{Code, Error, Result, io_error};
 use ledger::{Charged, Checkpoint, Entry, History, Record, State};
+use pages::report::bound;
+use planning::policy;
 use privacy::{Strata, conversion};
 use serde_json::{Value, json};
+use vault::Vault;
+use vault::instance::Instance;
+use vault::keys::checkpoint_signer;
 
 use crate::command::loss::{Lost, Resume};
 use crate::output::Output;

@@ -3,12 +3,12 @@
 use std::fmt::Write;
 
 use clap::Args;
-use engine::policy::Policy;
 use engine::run::{Compared, Inbox, Life, Stage, all_lives, notices, read_ledger};
-use engine::{Error, Instance, Result};
-use error::Code;
+use error::{Code, Error, Result};
+use planning::policy::Policy;
 use publication::ALL;
 use serde_json::json;
+use vault::instance::Instance;
 
 use crate::command::decide::with_run;
 use crate::command::thousands;

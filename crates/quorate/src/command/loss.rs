@@ -3,11 +3,13 @@
 use std::fmt::Write;
 
 use clap::Args;
-use engine::policy::Policy;
 use engine::run::{Program, Run, give_up, go_on};
-use engine::{Instance, Result, SystemClock};
+use error::Result;
 use ledger::Restoration;
+use planning::policy::Policy;
 use serde_json::json;
+use vault::clock::SystemClock;
+use vault::instance::Instance;
 
 use crate::command::{PROGRAM, code_hash, waiting};
 use crate::output::Output;
@@ -36,7 +38,7 @@ pub struct Lost {
 impl Resume {
     pub fn run(self, instance: &Instance, output: &Output) -> Result<()> {
         let restoration = go_on(instance, &self.reason, self.count_all, &SystemClock)?;
-        engine::vault::sensitive_list::restore(instance)?;
+        vault::sensitive_list::restore(instance)?;
         output.result(&restoration, || {
             format!("the ledger continues from this copy\n{}{REPEAT}", still_spent(&restoration))
         })

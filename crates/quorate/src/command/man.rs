@@ -4,8 +4,7 @@ use std::path::Path;
 
 use clap::Command;
 use clap_mangen::{Man, generate_to};
-use engine::{Error, Result};
-use error::Code;
+use error::{Code, Error, Result};
 
 use crate::output::Output;
 

@@ -3,8 +3,9 @@
 use std::path::{Path, PathBuf};
 
 use clap::Subcommand;
-use engine::{Instance, Result};
+use error::Result;
 use ingest::Proposal;
+use vault::instance::Instance;
 
 use crate::output::Output;
 

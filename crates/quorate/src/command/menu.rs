@@ -2,13 +2,14 @@
 
 use std::fmt::Write;
 
-use engine::plan::{Family, Marginal, PrivatePlan};
-use engine::policy::{self, Line, Policy};
 use engine::publish::derived_from;
 use engine::run::{left_for_products, priced};
-use engine::{Instance, Result};
+use error::Result;
+use planning::plan::{Family, Marginal, PrivatePlan};
+use planning::policy::{self, Line, Policy};
 use privacy::Rho;
 use serde_json::{Value, json};
+use vault::instance::Instance;
 
 use crate::command::plan::{PlanArguments, Scope, outline, present};
 use crate::output::Output;

@@ -7,18 +7,18 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 use clap::{Args, Subcommand};
-use engine::policy::Policy;
 use engine::run::{Partner, Party, Program, Run, agreements};
-use engine::vault::Vault;
-use engine::{Error, Instance, Result};
-use error::Code;
+use error::{Code, Error, Result};
 use formats::{Level, drawn, geometry_type};
+use planning::policy::Policy;
 use query::{Database, QuerySession, SnapshotCache};
 use serde_json::json;
 use server::mirror::{
     Copied, EVERYTHING, RowSources, Schema, State, Table, connect, copy_from, places, reader_of,
     recall_from, spelt,
 };
+use vault::Vault;
+use vault::instance::Instance;
 
 use crate::command::{PROGRAM, code_hash, waiting};
 use crate::output::Output;

@@ -5,9 +5,10 @@ use std::path::Path;
 use access::{Accounts, Role};
 use clap::Subcommand;
 use engine::run::{Nominee, Seat, of_access, read_ledger};
-use engine::{Instance, Result};
+use error::Result;
 use serde::Serialize;
 use serde_json::json;
+use vault::instance::Instance;
 
 use crate::command::decide::Deciding;
 use crate::command::user::{accounts, officer, roster, state, waits};

@@ -4,14 +4,15 @@ use std::path::Path;
 
 use access::{Agreements, Draft, Licence, NewUser, Organisation, Role, Share, generate_password};
 use clap::{Args, Subcommand, ValueEnum};
-use engine::policy::Policy;
 use engine::run::{Life, Places, lives, of_access, read_ledger};
-use engine::{Clock, Error, Instance, Result, SystemClock};
-use error::Code;
+use error::{Code, Error, Result};
 use jiff::ToSpan;
 use jiff::civil::Date;
+use planning::policy::Policy;
 use serde::Serialize;
 use serde_json::json;
+use vault::clock::{Clock, SystemClock};
+use vault::instance::Instance;
 
 use crate::command::decide::with_run;
 use crate::command::user::accounts;

@@ -4,18 +4,19 @@ use std::fmt::Write;
 use std::sync::Arc;
 
 use clap::Args;
-use engine::plan::PrivatePlan;
-use engine::policy::{self, Expected, Forecast, ForecastBasis, Line, Policy};
 use engine::run::{
     DueProducts, Earlier, MonthPrices, absence, check_grounded, check_series, due_products,
     left_for_products, read_ledger, stands,
 };
-use engine::vault::Vault;
-use engine::{Instance, Kind, Result};
+use error::{Kind, Result};
 use ledger::History;
+use planning::plan::PrivatePlan;
+use planning::policy::{self, Expected, Forecast, ForecastBasis, Line, Policy};
 use privacy::Budget;
 use publication::{Period, Publication};
 use serde_json::{Value, json};
+use vault::Vault;
+use vault::instance::Instance;
 
 use crate::command::calendar::Loss;
 use crate::command::current_period;

@@ -4,10 +4,11 @@
 use std::path::Path;
 
 use clap::Subcommand;
-use engine::policy::{self, MONTHS};
 use engine::run::Proposal;
-use engine::{Instance, Result};
+use error::Result;
+use planning::policy::{self, MONTHS};
 use serde_json::json;
+use vault::instance::Instance;
 
 use crate::command::decide::{Deciding, difference, told};
 use crate::command::fit::Fit;

@@ -4,8 +4,9 @@ use std::fmt::Write;
 use std::path::Path;
 
 use clap::Args;
-use engine::{Instance, Result};
+use error::Result;
 use ingest::retention::{self, Mode};
+use vault::instance::Instance;
 
 use crate::command::{custody, thousands, today};
 use crate::output::Output;

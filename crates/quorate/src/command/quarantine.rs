@@ -5,8 +5,10 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::Subcommand;
-use engine::{Instance, Result, SystemClock};
+use error::Result;
 use ingest::{IngestOptions, Purpose, Quarantine as Waiting};
+use vault::clock::SystemClock;
+use vault::instance::Instance;
 
 use super::ingest::{describe, describe_plan, outcome};
 use crate::command::thousands;

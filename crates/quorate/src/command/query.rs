@@ -4,11 +4,12 @@ use std::path::Path;
 
 use access::{Name, Role, Trail};
 use clap::Args;
-use engine::policy::{Approval, Policy, Within};
 use engine::run::{Partner, Party, Program, Run, of_access};
-use engine::{Instance, Result};
+use error::Result;
+use planning::policy::{Approval, Policy, Within};
 use publication::Period;
 use query::{Database, QuerySession, SnapshotCache};
+use vault::instance::Instance;
 
 use crate::ask::{ask, dry_run};
 use crate::command::{PROGRAM, code_hash, waiting};

@@ -4,12 +4,12 @@ use std::fmt::Write;
 use std::path::{Path, PathBuf};
 
 use clap::Subcommand;
-use engine::keys::checkpoint_signer;
 use engine::run::{RegisterReader, keep_witnessed, read_ledger, write_proofs};
-use engine::{Error, Instance, Result};
-use error::{Code, io_error};
+use error::{Code, Error, Result, io_error};
 use register::{Key, Role};
 use serde_json::{Value, json};
+use vault::instance::Instance;
+use vault::keys::checkpoint_signer;
 
 use crate::output::Output;
 

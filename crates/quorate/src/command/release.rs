@@ -10,21 +10,22 @@ use std::path::{Path, PathBuf};
 
 use access::{Happened, Name, Trail};
 use clap::{Args, Subcommand};
-use engine::policy::{Approval, Policy};
-use engine::report::bound;
 use engine::run::{
     Batch, Outcome, Partner, Party, Program, Run, check_open, of_access, read_ledger,
 };
 use engine::status::acknowledge;
-use engine::vault::{Vault, spans};
-use engine::{Error, Instance, Result, product};
-use error::Code;
+use error::{Code, Error, Result};
 use formats::Licence;
 use ledger::State;
+use pages::report::bound;
+use planning::policy::{Approval, Policy};
+use planning::product;
 use privacy::Budget;
 use publication::dimension::bands::JOURNEYS;
 use publication::{Manifest, Measure, Period, Publication, Row, about};
 use serde_json::json;
+use vault::instance::Instance;
+use vault::{Vault, spans};
 
 use crate::command::decide::{Named, Propose, owed, with_run};
 use crate::command::life::{self, Review};

@@ -5,8 +5,9 @@ use std::path::PathBuf;
 
 use backup::{Checked, Request, Restored, Spent};
 use clap::{ArgGroup, Args};
-use engine::{Result, SystemClock};
+use error::Result;
 use publication::Period;
+use vault::clock::SystemClock;
 
 use crate::command::backup::listed;
 use crate::command::loss::{REPEAT, still_spent};

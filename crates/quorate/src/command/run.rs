@@ -4,7 +4,9 @@ use std::path::Path;
 use std::process::ExitCode;
 
 use clap::Args;
-use engine::{Instance, Result, SystemClock};
+use error::Result;
+use vault::clock::SystemClock;
+use vault::instance::Instance;
 
 use crate::command::config::idle;
 use crate::command::status::{days, section, waiting};

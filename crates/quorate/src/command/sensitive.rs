@@ -3,10 +3,11 @@
 use std::path::Path;
 
 use clap::Subcommand;
-use engine::vault::Vault;
-use engine::vault::sensitive::describe;
-use engine::{Instance, Result};
+use error::Result;
 use serde_json::json;
+use vault::Vault;
+use vault::instance::Instance;
+use vault::sensitive::describe;
 
 use crate::output::Output;
 

@@ -6,12 +6,12 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use clap::Args;
-use engine::policy::Policy;
 use engine::run::{Program, Run, agreements};
-use engine::{Clock, Error, Instance, Result, SystemClock};
-use error::Code;
-use error::io_error;
+use error::{Code, Error, Result, io_error};
+use planning::policy::Policy;
 use server::{Launch, Port, Programs, Service, Tls, flight, http, postgres};
+use vault::clock::{Clock, SystemClock};
+use vault::instance::Instance;
 
 use crate::command::user::accounts;
 use crate::command::{PROGRAM, code_hash};

@@ -3,13 +3,14 @@
 use std::fmt::Write;
 
 use clap::Args;
-use engine::policy::{Approval, Draft, Importance, Policy, ProductPolicy};
 use engine::run::{MonthPrices, read_ledger};
-use engine::{Instance, Result};
+use error::Result;
 use ledger::{History, Subject};
+use planning::policy::{Approval, Draft, Importance, Policy, ProductPolicy};
 use privacy::Budget;
 use publication::Period;
 use serde_json::{Value, json};
+use vault::instance::Instance;
 
 use crate::command::current_period;
 use crate::output::Output;
@@ -78,7 +79,7 @@ impl Named {
         });
         output.result(&value, || {
             let mut text = format!("{:<20} {:>23} {:>17} {:>10}\n", "product", "rho", "within ±10 %", "tables");
-            for name in engine::product::all().map(|it| it.name) {
+            for name in planning::product::all().map(|it| it.name) {
                 let both = [&before, &after].map(|it| it.iter().find(|share| share.own.product.name == name));
                 let [one, other] = both.map(|it| it.map_or_else(|| ["-"; 3].map(str::to_owned), figures));
                 if both.iter().any(Option::is_some) {

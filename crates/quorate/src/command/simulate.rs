@@ -3,8 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use clap::{Args, ValueEnum};
-use engine::{Error, Result};
-use error::Code;
+use error::{Code, Error, Result};
 use jiff::civil::Date;
 use simulator::{Rates, Summary, World};
 

@@ -3,12 +3,13 @@
 use std::path::{Path, PathBuf};
 
 use clap::Subcommand;
-use engine::vault::Vault;
-use engine::vault::manifest::ListVersion;
-use engine::{Instance, Result};
+use error::Result;
 use publication::VisitRule;
 use serde::Serialize;
 use serde_json::json;
+use vault::Vault;
+use vault::instance::Instance;
+use vault::manifest::ListVersion;
 
 use crate::command::thousands;
 use crate::output::Output;

@@ -3,14 +3,15 @@
 use std::fmt::Write;
 use std::path::Path;
 
-use engine::keys::life::KeyState;
-use engine::policy::Policy;
 use engine::run::{Program, Run};
 use engine::status::{Class, DayState, Status};
-use engine::vault::spans;
-use engine::{Instance, Result};
+use error::Result;
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
+use planning::policy::Policy;
+use vault::instance::Instance;
+use vault::keys::life::KeyState;
+use vault::spans;
 
 use crate::command::config::idle;
 use crate::command::{PROGRAM, code_hash_for, thousands};

@@ -5,14 +5,15 @@ use std::io::{BufRead, IsTerminal, Read};
 use std::path::Path;
 
 use clap::Subcommand;
-use engine::policy::Policy;
-use engine::requests::{self, Desk, Found, Logged};
 use engine::run::read_ledger;
-use engine::{Error, Instance, Result, SystemClock};
-use error::Code;
+use error::{Code, Error, Result};
 use ingest::rights::{self, Door, Request, SubjectReceipt, SubjectState, SubjectStatus};
+use planning::policy::Policy;
 use serde::Serialize;
 use serde_json::json;
+use vault::clock::SystemClock;
+use vault::instance::Instance;
+use vault::requests::{self, Desk, Found, Logged};
 
 use crate::command::decide::with_run;
 use crate::output::Output;

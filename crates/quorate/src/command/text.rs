@@ -4,12 +4,12 @@ use std::path::Path;
 
 use clap::Args;
 use clap::builder::PossibleValuesParser;
-use engine::policy::Policy;
 use engine::run::read_ledger;
 use engine::texts::{self, Text as Kind};
-use engine::{Error, Instance, Result};
-use error::Code;
+use error::{Code, Error, Result};
+use planning::policy::Policy;
 use serde_json::json;
+use vault::instance::Instance;
 
 use crate::output::Output;
 

@@ -6,9 +6,11 @@ use std::path::Path;
 use access::{NewToken, Scope, Token as Known};
 use clap::Subcommand;
 use engine::run::of_access;
-use engine::{Clock, Instance, Result, SystemClock};
+use error::Result;
 use jiff::ToSpan;
 use serde_json::{Value, json};
+use vault::clock::{Clock, SystemClock};
+use vault::instance::Instance;
 
 use crate::command::user::accounts;
 use crate::output::Output;

@@ -6,8 +6,10 @@ use std::path::Path;
 use access::{Event, Trail as Noted};
 use clap::Args;
 use engine::run::of_access;
-use engine::{Clock, Instance, Result, SystemClock};
+use error::Result;
 use jiff::Span;
+use vault::clock::{Clock, SystemClock};
+use vault::instance::Instance;
 
 use crate::output::Output;
 

@@ -5,7 +5,8 @@ use std::path::Path;
 
 use clap::Args;
 use engine::run::upgrade;
-use engine::{Instance, Result};
+use error::Result;
+use vault::instance::Instance;
 
 use crate::output::Output;
 

@@ -7,9 +7,10 @@ use std::path::Path;
 use access::{Accounts, NewUser, Officer, Role, User as Account, generate_password};
 use clap::{Args, Subcommand};
 use engine::run::{Nominee, Roster, Seat, of_access};
-use engine::{Clock, Error, Instance, Result, SystemClock};
-use error::Code;
+use error::{Code, Error, Result};
 use serde_json::{Value, json};
+use vault::clock::{Clock, SystemClock};
+use vault::instance::Instance;
 
 use crate::command::waiting;
 use crate::output::Output;
@@ -125,7 +126,7 @@ impl User {
 /// The accounts of an instance.
 pub fn accounts(instance: &Instance) -> Result<Accounts> {
     if !instance.config.keys_dir.join("accounts.key").exists() {
-        engine::keys::check_folder(instance)?;
+        vault::keys::check_folder(instance)?;
     }
     Accounts::open(&instance.root, &instance.config.keys_dir).map_err(of_access)
 }

@@ -3,14 +3,15 @@
 use std::path::PathBuf;
 
 use clap::Args;
-use engine::policy::Policy;
 use engine::run::{Life, Stage, check_open, lives, read_ledger};
-use engine::vault::Vault;
-use engine::{Instance, Result, report};
-use error::io_error;
+use error::{Result, io_error};
+use pages::report;
+use planning::policy::Policy;
 use publication::Period;
 use serde::Serialize;
 use validation::{CensusFile, Inputs, Report, validate};
+use vault::Vault;
+use vault::instance::Instance;
 
 use crate::command::decide::with_run;
 use crate::output::Output;

@@ -4,9 +4,10 @@ use std::fmt::Write;
 use std::path::Path;
 
 use clap::Subcommand;
-use engine::vault::{ClassDays, Holding, Vault as Held};
-use engine::{Instance, Result};
+use error::Result;
 use publication::Period;
+use vault::instance::Instance;
+use vault::{ClassDays, Holding, Vault as Held};
 
 use crate::command::thousands;
 use crate::output::Output;

@@ -5,14 +5,15 @@ use std::path::{Path, PathBuf};
 
 use access::Name;
 use clap::{ArgGroup, Args, Subcommand};
-use engine::policy::Policy;
 use engine::run::{Partner, Party, of_access};
-use engine::vault::Vault;
-use engine::{Instance, Result};
+use error::Result;
 use ingest::own_zones::{self, Adding, Described, Field, Levels, Resolved};
 use ingest::shapes::{Crs, Features, invalid, shape};
+use planning::policy::Policy;
 use reference::Shape;
 use serde_json::json;
+use vault::Vault;
+use vault::instance::Instance;
 
 use crate::command::waiting;
 use crate::output::Output;

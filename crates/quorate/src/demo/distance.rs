@@ -2,13 +2,13 @@
 
 use std::fs;
 
-use engine::report::TruthRow;
-use engine::{Error, Instance, Result};
-use error::{Code, io_error};
+use error::{Code, Error, Result, io_error};
 use ingest::own_zones;
+use pages::report::TruthRow;
 use publication::Publication;
 use simulator::Truth;
 use simulator::score::{Choices, ProductScore, Town, Zones, score};
+use vault::instance::Instance;
 
 use super::operator::Month;
 use crate::output::Output;

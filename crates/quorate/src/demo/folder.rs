@@ -4,9 +4,10 @@ use std::fs;
 use std::num::NonZeroU64;
 use std::path::{Path, PathBuf};
 
-use engine::{Error, Instance, Result, product};
-use error::{Code, io_error};
+use error::{Code, Error, Result, io_error};
+use planning::product;
 use serde::{Deserialize, Serialize};
+use vault::instance::Instance;
 
 /// Where the demo is written, and what was asked of its operator.
 pub struct Settings {

@@ -4,12 +4,13 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use access::{Accounts, Agreements, Draft, NewUser, Organisation, Role, generate_password};
-use engine::policy::Policy;
 use engine::run::{Proposal, Run, of_access};
-use engine::{Clock, Instance, Result, SystemClock};
-use error::{Code, io_error};
+use error::{Code, Result, io_error};
 use jiff::civil::Date;
+use planning::policy::Policy;
 use publication::Publication;
+use vault::clock::{Clock, SystemClock};
+use vault::instance::Instance;
 
 use crate::command::decide::with_run;
 use crate::command::local_day;
@@ -121,6 +122,6 @@ pub fn twin(dir: &Path, publications: &[Publication]) -> Result<Option<PathBuf>>
             Output::note("no twin was made: too few residents are published");
             Ok(None)
         }
-        Err(cause) => Err(engine::Error::fault_from(cause.code(), cause)),
+        Err(cause) => Err(error::Error::fault_from(cause.code(), cause)),
     }
 }

@@ -3,13 +3,13 @@
 use std::fs;
 use std::path::PathBuf;
 
-use engine::vault::Vault;
-use engine::{Error, Instance, Result};
-use error::{Code, io_error};
+use error::{Code, Error, Result, io_error};
 use jiff::civil::{Date, Weekday};
 use publication::Period;
 use reference::{Geography, Sector};
 use simulator::{Rates, World};
+use vault::Vault;
+use vault::instance::Instance;
 
 use super::folder::{Settings, Size};
 use super::provenance;

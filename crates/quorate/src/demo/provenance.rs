@@ -6,10 +6,10 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use engine::vault::manifest::PeriodRecord;
 use error::{Code, Error, Result, io_error};
 use serde_json::Value;
 use simulator::Summary;
+use vault::manifest::PeriodRecord;
 
 /// The record, beside the folder `raw`.
 const RECORD: &str = "digests.json";

@@ -3,8 +3,8 @@
 use std::fmt::Write;
 use std::path::Path;
 
-use engine::policy::{self, Policy};
-use engine::report::{TruthRow, bound};
+use pages::report::{TruthRow, bound};
+use planning::policy::{self, Policy};
 use privacy::{Accountant, Budget, conversion};
 use publication::{Manifest, Publication};
 use serde::Serialize;

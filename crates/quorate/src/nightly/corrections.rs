@@ -5,10 +5,10 @@
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
-use engine::vault::Vault;
 use ingest::{Delivery, IngestReport};
 use jiff::civil::Date;
 use publication::Period;
+use vault::Vault;
 
 use super::load::name;
 use super::{Night, Step};

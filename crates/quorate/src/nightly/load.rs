@@ -7,14 +7,13 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-use engine::keys::life::{self, KeyState};
 use engine::status::{Loaded, Loads, Refused};
-use engine::vault::{Vault, spans};
-use engine::{Error, Result};
-use error::Code;
+use error::{Code, Error, Result};
 use ingest::{Contents, Delivery, IngestOptions, IngestReport};
 use jiff::Timestamp;
 use publication::Period;
+use vault::keys::life::{self, KeyState};
+use vault::{Vault, spans};
 
 use super::{Mode, Night, Step};
 use crate::command::status::UNMARKED;

@@ -1,10 +1,9 @@
 //! Proposes and runs the releases that [`engine::status::releases`] finds due; it decides nothing itself.
 
 use access::{Happened, Trail};
-use engine::Result;
 use engine::run::{Batch, Partner, Program, Run, left_for_products, of_access};
 use engine::status::{Loads, Release, ReleaseState, partners_due, releases};
-use error::Code;
+use error::{Code, Result};
 use privacy::Budget;
 use publication::Period;
 

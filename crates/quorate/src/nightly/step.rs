@@ -1,6 +1,6 @@
 //! One step of a run: what it says to the operator, and the few words of it that reach logs and traces.
 
-use engine::{Error, Result};
+use error::{Error, Result};
 use serde::{Serialize, Serializer};
 use tracing::field::Empty;
 

@@ -13,10 +13,10 @@ use std::path::{Path, PathBuf};
 use access::{Accounts, NewUser, Role};
 use engine::run::{Proposal, read_ledger};
 use engine::status::ReleaseState;
-use engine::vault::Vault;
 use jiff::Timestamp;
 use site::Site;
 use tempfile::TempDir;
+use vault::Vault;
 
 use super::*;
 use crate::command::user::accounts;

@@ -1,12 +1,11 @@
 //! The last steps of a run: the root of receipts, the copy in PostgreSQL, the purge and the keys.
 
-use engine::keys::PseudonymKey;
-use engine::keys::life::{self, Early, KeyState, Rotation};
 use engine::run::Run;
-use engine::{Result, Today};
-use error::Code;
+use error::{Code, Result};
 use ingest::retention::{self, purge};
 use publication::Period;
+use vault::keys::life::{self, Early, KeyState, Rotation};
+use vault::keys::{PseudonymKey, Today};
 
 use super::{Mode, Night, Step};
 use crate::command::mirror;
@@ -83,7 +82,7 @@ impl Night<'_> {
             }
         }
         if self.mode == Mode::Act {
-            engine::keys::sweep(instance)?;
+            vault::keys::sweep(instance)?;
         }
         Ok(Rotation { made, destroyed })
     }

@@ -36,7 +36,7 @@ fn a_new_folder_releases_what_its_data_allows_each_month_and_says_what_it_leaves
         let released: Vec<&str> =
             manifests.iter().map(|it| it["product"].as_str().unwrap()).collect();
         let absent = ["inbound", "migration", "activity", "zone_visitors", "zone_footfall"];
-        let expected = engine::product::all().map(|it| it.name).filter(|it| !absent.contains(it));
+        let expected = planning::product::all().map(|it| it.name).filter(|it| !absent.contains(it));
         assert_eq!(released, expected.collect::<Vec<_>>(), "{notes}");
         for name in ["inbound", "activity", "zone_visitors", "zone_footfall"] {
             assert_eq!(notes.lines().filter(|it| it.contains(name)).count(), 1, "{name}: {notes}");

@@ -15,11 +15,11 @@ use std::io::{Read, Write};
 use std::os::unix::fs::{DirBuilderExt, OpenOptionsExt};
 use std::path::PathBuf;
 
-use engine::keys::unique_name;
-use engine::vault::ranges::Ranges;
-use engine::vault::storage::Storage;
 use nix::sys::signal::Signal;
 use serde_json::Value;
+use vault::keys::unique_name;
+use vault::ranges::Ranges;
+use vault::storage::Storage;
 
 use crate::{World, contents};
 use nodes::Cluster;
@@ -74,8 +74,8 @@ impl Saved {
     }
 }
 
-fn instance(world: &World) -> engine::Instance {
-    let mut instance = engine::Instance::open(&world.path("data")).unwrap();
+fn instance(world: &World) -> vault::instance::Instance {
+    let mut instance = vault::instance::Instance::open(&world.path("data")).unwrap();
     instance.config.keys_dir =
         fs::read_dir(world.path("state/quorate")).unwrap().next().unwrap().unwrap().path();
     instance
@@ -83,11 +83,11 @@ fn instance(world: &World) -> engine::Instance {
 
 /// The tables of the vault, each as the digest of its decrypted bytes.
 fn tables(world: &World) -> BTreeMap<String, String> {
-    let vault = engine::vault::Vault::open(&instance(world)).unwrap();
+    let vault = vault::Vault::open(&instance(world)).unwrap();
     let all = vault.manifest().stored().filter(|it| it.file.contains(".parquet"));
     all.map(|stored| {
         let table = vault.table(stored).unwrap();
-        let plain = engine::vault::table::Source::from(&table).open().unwrap();
+        let plain = vault::table::Source::from(&table).open().unwrap();
         let digest = blake3::Hasher::new().update_reader(plain.reader(0)).unwrap().finalize();
         (stored.file.clone(), digest.to_string())
     })
@@ -231,7 +231,7 @@ fn check_keys_of_ranges(world: &World) {
     let instance = instance(world);
     let folder = world.path("buckets/shared/quorate").join(unique_name(&instance).unwrap());
     let storage = Storage::open(folder.to_str().unwrap()).unwrap();
-    let vault = engine::vault::Vault::open(&instance).unwrap();
+    let vault = vault::Vault::open(&instance).unwrap();
     let ranges = Ranges::of(&instance, (&vault, &storage), PERIOD[1].parse().unwrap()).unwrap();
     let items: Vec<Value> =
         ranges.of_people().unwrap().iter().map(|it| serde_json::to_value(it).unwrap()).collect();

@@ -25,7 +25,7 @@ fn events_alone_give_residents_by_their_night_homes_and_everybody_pays() {
     fs::write(world.path("zones.csv"), "id,lat,lon\nhome,30.2,120.1\nwork,30.32,120.1\n").unwrap();
     let init = "init data --keys keys --geography hierarchy --zones zones.csv --levels tract=id --country China";
     world.json(&init.split(' ').collect::<Vec<_>>());
-    let zone = engine::Instance::open(&world.path("data")).unwrap().zone();
+    let zone = vault::instance::Instance::open(&world.path("data")).unwrap().zone();
     assert_eq!(zone.to_offset(jiff::Timestamp::UNIX_EPOCH).seconds(), 8 * 3_600);
     world.keep_everything();
     let mut events = "UID,DAYS,TIMES,CELLLAT,CELLLNG\n".to_owned();
@@ -54,7 +54,7 @@ fn events_alone_give_residents_by_their_night_homes_and_everybody_pays() {
         "--fresh",
         "SELECT COUNT(DISTINCT subscriber_id) FROM subscriber WHERE tract = 'home'",
     ]);
-    let instance = engine::Instance::open(&world.path("data")).unwrap();
+    let instance = vault::instance::Instance::open(&world.path("data")).unwrap();
     let history = engine::run::read_ledger(&instance).unwrap();
     assert_eq!(history.charges().len(), 2);
     assert!(history.charges().iter().all(|it| it.charge.payers().is_none()));

@@ -99,7 +99,7 @@ fn a_retail_park_is_counted_among_more_hexagons_than_sixteen_bits_number() {
         "--circle",
         "53.4794,-2.2453,50000",
     ]);
-    let land = engine::vault::Vault::open(&engine::Instance::open(&world.path("data")).unwrap())
+    let land = vault::Vault::open(&vault::instance::Instance::open(&world.path("data")).unwrap())
         .unwrap()
         .geography()
         .unwrap();
@@ -270,8 +270,8 @@ fn centroids_may_be_points_and_tables_have_no_role_in_their_names() {
         {"type":"Feature","properties":{"LSOA21CD":"E01000002"},"geometry":{"type":"Point","coordinates":[386000,398052]}}]}"#;
     fs::write(world.path("points.geojson"), points).unwrap();
     world.json(&["init", "data", "--geography", "census", "--zones", lookup, "points.geojson"]);
-    let instance = engine::Instance::open(&world.path("data")).unwrap();
-    let land = engine::vault::Vault::open(&instance).unwrap().geography().unwrap();
+    let instance = vault::instance::Instance::open(&world.path("data")).unwrap();
+    let land = vault::Vault::open(&instance).unwrap().geography().unwrap();
     assert!(metres((land.sectors[0].lat, land.sectors[0].lon), CENTRE) < 200.0);
     let catchment = fs::read_to_string(world.path("data/policy/catchment.toml")).unwrap();
     assert!(catchment.contains(r#"name = "msoa_home_msoa""#), "{catchment}");

@@ -7,10 +7,10 @@ use std::sync::{Arc, Mutex};
 use std::{env, fs};
 
 use arrow::array::{ArrayRef, RecordBatch, StringArray};
-use engine::vault::storage::{Item, Storage};
 use jiff::{Timestamp, ToSpan};
 use parquet::arrow::ArrowWriter;
 use serde_json::json;
+use vault::storage::{Item, Storage};
 
 use super::mock::{self, Request, Response};
 use super::{World, object_store};
@@ -171,7 +171,7 @@ fn a_nightly_run_reads_a_busy_bucket_and_takes_its_objections_to_earlier_months(
     bucket.lock().unwrap().objects.extend(table);
     let said = night();
     let vault =
-        engine::vault::Vault::open(&engine::Instance::open(&world.path("data")).unwrap()).unwrap();
+        vault::Vault::open(&vault::instance::Instance::open(&world.path("data")).unwrap()).unwrap();
     let objected: Vec<u64> = vault.manifest().periods.values().map(|it| it.objected).collect();
     assert_eq!(objected, [3, 3], "{said}");
 }

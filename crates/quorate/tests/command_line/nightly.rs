@@ -162,7 +162,7 @@ fn another_validator_judges_settings_by_the_schema_as_the_program_does() {
     let expected: Vec<bool> = (0..texts.len()).map(|it| it < right.len()).collect();
     let opens = |text: &String| {
         fs::write(&path, text).unwrap();
-        engine::Instance::open(&world.path("data")).is_ok()
+        vault::instance::Instance::open(&world.path("data")).is_ok()
     };
     assert_eq!(texts.iter().map(opens).collect::<Vec<_>>(), expected);
     let schema = world.json(&["config", "schema"]).to_string();
@@ -206,9 +206,9 @@ impl World {
 
     /// What a night leaves, without the names that are drawn at random, and how many charges and releases there are.
     fn outcome(&self) -> (Value, [usize; 2]) {
-        let mut instance = engine::Instance::open(&self.path("data")).unwrap();
+        let mut instance = vault::instance::Instance::open(&self.path("data")).unwrap();
         instance.config.keys_dir = self.path("keys");
-        let vault = engine::vault::Vault::open(&instance).unwrap();
+        let vault = vault::Vault::open(&instance).unwrap();
         vault.check().unwrap();
         engine::run::verify_ledger(&instance).unwrap();
         assert_eq!(engine::run::lost(&instance).unwrap(), []);

@@ -4,9 +4,10 @@ use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 use std::time::{Duration, UNIX_EPOCH};
 
-use engine::{Instance, product};
 use jiff::Timestamp;
 use jiff::civil::Date;
+use planning::product;
+use vault::instance::Instance;
 
 /// How many people the operator has.
 pub const PEOPLE: usize = 120;

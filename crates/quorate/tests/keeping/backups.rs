@@ -6,9 +6,10 @@ use std::process::{Command, Output, Stdio};
 use std::sync::Once;
 use std::time::{Duration, UNIX_EPOCH};
 
-use engine::{Clock, Instance, SystemClock};
 use jiff::Timestamp;
 use serde_json::{Value, json};
+use vault::clock::{Clock, SystemClock};
+use vault::instance::Instance;
 
 use super::upgrades::BY_GENDER;
 use super::{World, below, copy};
@@ -224,7 +225,7 @@ fn check_with_other_programs(world: &World, backup: &str) {
         below(&world.path(folder)).iter().filter_map(|it| fs::read(it).ok()).collect()
     };
     let copied = read("opened");
-    let manifest = Instance::open(&world.path("data")).map(|it| engine::vault::Vault::open(&it));
+    let manifest = Instance::open(&world.path("data")).map(|it| vault::Vault::open(&it));
     for file in manifest.unwrap().unwrap().manifest().files() {
         assert!(copied.contains(&fs::read(world.path("data/vault").join(file)).unwrap()), "{file}");
     }

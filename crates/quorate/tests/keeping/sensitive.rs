@@ -5,10 +5,10 @@
 
 use std::fs;
 
-use engine::Instance;
-use engine::vault::Vault;
 use jiff::civil::date;
 use publication::Period;
+use vault::Vault;
+use vault::instance::Instance;
 
 use super::World;
 

@@ -12,11 +12,11 @@ use std::io::Read;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use engine::Instance;
-use engine::instance::format::CURRENT;
-use engine::keys::TableKeys;
-use engine::vault::Vault;
-use engine::vault::cipher::Plain;
+use vault::Vault;
+use vault::cipher::Plain;
+use vault::instance::Instance;
+use vault::instance::format::CURRENT;
+use vault::keys::TableKeys;
 
 use super::released::ARCHIVES;
 use super::{World, below};

@@ -163,7 +163,7 @@ fn sslmode_and_sslrootcert_are_those_of_libpq() {
             );
             let ours = runtime.block_on(async {
                 let client = server::mirror::connect(&address).await?;
-                Ok::<bool, engine::Error>(client.query_one(is_encrypted, &[]).await.unwrap().get(0))
+                Ok::<bool, error::Error>(client.query_one(is_encrypted, &[]).await.unwrap().get(0))
             });
             let mut psql = Command::new(database.programs.join("psql"));
             let psql = psql.args(["-XAtd", &address, "-c", is_encrypted]).output().unwrap();

@@ -3,8 +3,7 @@
 use axum::Json;
 use axum::extract::{Request, State};
 use axum::response::IntoResponse;
-use engine::Error;
-use error::Code;
+use error::{Code, Error};
 use serde_json::json;
 use utoipa::ToSchema;
 

@@ -2,11 +2,11 @@
 //!
 //! Labels are classes, states, roles and months; never a partner, a user or a folder.
 
-use engine::keys::life::KeyState;
 use engine::status::{DayState, PeriodBudget, RunState, Status, Who};
 use prometheus_client::metrics::family::Family;
 use prometheus_client::metrics::gauge::Gauge;
 use prometheus_client::registry::Registry;
+use vault::keys::life::KeyState;
 
 use super::Ratio;
 

@@ -3,7 +3,7 @@
 //! A reader's open transaction holds a lock on each table that it has read. Dropping, truncating and altering wait for
 //! that lock, so they are only attempted; deleting rows and revoking privileges do not wait. Source: PostgreSQL 15, 13.3.
 
-use engine::Result;
+use error::Result;
 use tokio_postgres::error::SqlState;
 use tokio_postgres::{Client, Transaction};
 

@@ -10,7 +10,7 @@ use std::sync::Arc;
 use arrow::array::{ArrayRef, RecordBatch, StringArray};
 use arrow::datatypes::{DataType, Field, Schema as Columns};
 use arrow::error::ArrowError;
-use engine::Result;
+use error::Result;
 use query::{Described, RELEASED, sql_type};
 use reference::DrawnPlace;
 use tokio_postgres::Transaction;

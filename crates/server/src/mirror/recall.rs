@@ -11,10 +11,10 @@ use std::time::Duration;
 
 use access::Agreements;
 use engine::run::{Frozen, Life, all_lives, of_access, read_ledger};
-use engine::{Error, Instance, Result};
-use error::Code;
+use error::{Code, Error, Result};
 use query::product_of;
 use tokio_postgres::{Client, Transaction};
+use vault::instance::Instance;
 
 use super::locks::{AT_ONCE, begin, empty, identify};
 use super::{EVERYTHING, MARK, connect, quoted, refused, shut, spelt};
@@ -101,7 +101,7 @@ async fn take_out(client: &mut Client, open: &[String], releases: &[Life]) -> Re
         if open.contains(&schema) {
             for (product, tables) in &products {
                 let own: Vec<&Life> = releases.iter().filter(|it| it.product == *product).collect();
-                if engine::product::named(product).is_ok() {
+                if planning::product::named(product).is_ok() {
                     done.push(step(client, async |work| withdrawn(work, tables, &own).await).await);
                 }
             }

@@ -13,8 +13,7 @@ use arrow::array::{
 use arrow::datatypes::{DataType, Field, FieldRef, Schema, SchemaRef, TimeUnit};
 use arrow::error::ArrowError;
 use bytes::{Bytes, BytesMut};
-use engine::{Error, Result};
-use error::Code;
+use error::{Code, Error, Result};
 use pgwire::api::{ConnectionManager, Type};
 use pgwire::error::{ErrorInfo, PgWireError};
 use pgwire::messages::startup::SecretKey;

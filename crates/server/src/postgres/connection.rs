@@ -149,7 +149,7 @@ async fn enter(
     let (login, visitor) = login.ok_or_else(|| wrong::fatal("28000", "not logged in"))?;
     let database = database(socket)?;
     let asker = Login::clone(&login).asker(database, declared_purpose(socket));
-    let ours = |cause: engine::Error| wrong::last(&cause);
+    let ours = |cause: error::Error| wrong::last(&cause);
     let asker = service.still(&asker).map_err(ours)?;
     visitor.log_in(&asker.user).map_err(|it| wrong::fatal("53300", it.to_string()))?;
     let Some(kept) = found(service, postmasters, &asker).await.map_err(ours)? else {
@@ -179,7 +179,7 @@ pub async fn found(
     service: &'static Service,
     postmasters: &'static Postmasters,
     asker: &Asker,
-) -> engine::Result<Option<Kept>> {
+) -> error::Result<Option<Kept>> {
     // The instance serves all of a user's purposes.
     service.check_purpose(asker)?;
     let wanted = asker.clone();

@@ -3,8 +3,7 @@
 use std::io;
 
 use bytes::{Buf, BufMut, Bytes, BytesMut};
-use engine::Error;
-use error::Code;
+use error::{Code, Error};
 use pgwire::error::ErrorInfo;
 use pgwire::messages::PgWireBackendMessage;
 use postgres_protocol::message::backend;

@@ -555,7 +555,7 @@ impl Questions {
             }
             Ok(asked) => asked,
             // PostgreSQL may be able to run the SQL around the answers, as long as each question is valid.
-            Err(cause) if cause.kind() != engine::Kind::Budget && asking.around.is_some() => {
+            Err(cause) if cause.kind() != error::Kind::Budget && asking.around.is_some() => {
                 let all = questions.iter().map(|it| written(&it.text)).collect::<Result<_, _>>()?;
                 let asked = self.service.asks(&own, all).await;
                 asked.map_err(|cause| wrong::of_ours(&cause))?

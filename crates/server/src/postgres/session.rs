@@ -6,10 +6,10 @@ use std::time::Duration;
 
 use arrow::datatypes::SchemaRef;
 use datafusion::sql::sqlparser::tokenizer::Token;
-use engine::Error;
-use engine::policy::Within;
+use error::Error;
 use pgwire::api::{ClientInfo, METADATA_DATABASE};
 use pgwire::error::{PgWireError, PgWireResult};
+use planning::policy::Within;
 use query::Database;
 use query::split::pieces;
 

@@ -2,7 +2,7 @@
 //!
 //! `statuses.rs` chooses the SQLSTATE. Source: interfaces §7.
 
-use engine::Error;
+use error::Error;
 use pgwire::error::{ErrorInfo, PgWireError};
 use serde_json::{Value, json};
 

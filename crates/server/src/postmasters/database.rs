@@ -5,8 +5,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use engine::{Error, Result};
-use error::Code;
+use error::{Code, Error, Result};
 use query::{Database, Described, FreeCatalog, FreeTable, PROTECTED, RELEASED, Released, sql_type};
 use tokio_postgres::{Client, Config, Error as DatabaseError, NoTls};
 

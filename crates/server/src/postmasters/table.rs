@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use arrow::datatypes::SchemaRef;
-use engine::Result;
+use error::Result;
 use query::{FreeTable, Slice, sql_type};
 
 use super::feed::{Feed, Stream};

@@ -5,7 +5,7 @@ use std::time::Instant;
 
 use arrow::array::RecordBatch;
 use arrow::datatypes::SchemaRef;
-use engine::{Kind, Result};
+use error::{Kind, Result};
 use privacy::Budget;
 use query::{Answer, Notices, Paid, Paying, Text};
 

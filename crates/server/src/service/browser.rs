@@ -6,8 +6,7 @@
 use access::{Act, Agreement, User};
 use axum::body::{Body, Bytes};
 use engine::run::{Partner, Run, of_access};
-use engine::{Error, Result};
-use error::Code;
+use error::{Code, Error, Result};
 use query::{QuerySession, Quote};
 
 use super::{Asker, Checked, Login, Refused, Service, rows, stopped};

@@ -1,10 +1,9 @@
 //! People's objections. The program provides what carries them out, so that this crate does not depend on `ingest`.
 
 use access::{Happened, Scope};
-use engine::requests::{Desk, Objections};
 use engine::run::of_access;
-use engine::{Error, Result};
-use error::Code;
+use error::{Code, Error, Result};
+use vault::requests::{Desk, Objections};
 
 use super::{Login, Service, stopped};
 

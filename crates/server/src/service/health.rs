@@ -2,12 +2,13 @@
 
 use std::time::Instant;
 
-use engine::policy::Policy;
 use engine::run::{Partner, Program, Run, of_access};
 use engine::status::Status;
-use engine::vault::Vault;
-use engine::{Instance, Result};
+use error::Result;
+use planning::policy::Policy;
 use query::Database;
+use vault::Vault;
+use vault::instance::Instance;
 
 use super::{CATALOG_AGE, Service, stopped};
 

@@ -8,8 +8,7 @@ use std::time::Duration;
 
 use access::{Act, Scope, User};
 use engine::run::of_access;
-use engine::{Error, Result};
-use error::Code;
+use error::{Code, Error, Result};
 use query::Database;
 use tokio::time::Instant;
 

@@ -2,8 +2,8 @@
 
 use std::path::PathBuf;
 
-use engine::Result;
 use engine::run::{Life, Notice};
+use error::Result;
 use ledger::Record;
 use register::{MANIFEST, PROOF, proof_of};
 

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use arrow::array::{ArrayRef, RecordBatch};
 use arrow::datatypes::SchemaRef;
-use engine::Result;
+use error::Result;
 
 use super::{Reader, Told};
 use crate::limits::Held;

@@ -3,8 +3,7 @@
 use std::collections::BTreeMap;
 
 use arrow::datatypes::{DataType, SchemaRef};
-use engine::{Error, Result};
-use error::Code;
+use error::{Code, Error, Result};
 use query::{Database, Fixed, Taking};
 
 use super::message::{OfCatalog, unknown_table};

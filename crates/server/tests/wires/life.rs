@@ -3,9 +3,9 @@
 use std::fs;
 
 use access::{Agreements, NewToken, NewUser, Officer, Role, Scope};
-use engine::policy::Policy;
 use engine::run::{Proposal, Run, Stage, Standing, give_up, lives, read_ledger};
 use ledger::{Ledger, Record};
+use planning::policy::Policy;
 use serde_json::{Value, json};
 
 use super::http;
@@ -18,7 +18,7 @@ const OCTOBER: &str = "2026-10";
 /// A clock in a later quarter.
 struct Later;
 
-impl engine::Clock for Later {
+impl vault::clock::Clock for Later {
     fn now(&self) -> jiff::Timestamp {
         "2099-01-01T00:00:00Z".parse().unwrap()
     }
@@ -244,7 +244,7 @@ fn a_freeze_holds_while_another_command_has_the_ledger() {
     let serving = Serving::new();
     let (instance, run) = (&serving.operator.instance, serving.operator.run());
     assert_eq!(run.freeze(Some("partner-l"), "a misspelt name").unwrap_err().code(), "A07");
-    let signer = engine::keys::checkpoint_signer(instance).unwrap();
+    let signer = vault::keys::checkpoint_signer(instance).unwrap();
     let writer =
         Ledger::open(&instance.ledger_dir(), &instance.anchor_path().unwrap(), signer).unwrap();
     let (waits, waited) = std::sync::mpsc::channel();

@@ -8,14 +8,14 @@ use std::sync::mpsc::Sender;
 use std::time::{Duration, Instant};
 
 use access::{Accounts, NewToken, NewUser, Role, Scope};
-use engine::Instance;
-use engine::policy::Policy;
 use engine::run::{Program, Run};
+use planning::policy::Policy;
 use server::{Launch, Port, Programs, Service, Tls};
 use tokio::sync::mpsc::UnboundedReceiver;
 use tokio_postgres::{Client, Config, NoTls};
 use tokio_rustls::TlsConnector;
 use tokio_rustls::rustls::{ClientConfig, RootCertStore};
+use vault::instance::Instance;
 
 use super::raw::PASSWORD;
 use super::world::Operator;

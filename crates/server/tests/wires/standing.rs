@@ -1,12 +1,12 @@
 //! Published answers stay the same in every protocol, whoever objects, and are measured again only on explicit request.
 
 use arrow::util::display::{ArrayFormatter, FormatOptions};
-use engine::SystemClock;
 use engine::run::read_ledger;
 use ingest::rights::{Request, leave_out};
 use parquet::arrow::arrow_reader::ParquetRecordBatchReaderBuilder;
 use prost::bytes::Bytes;
 use serde_json::{Value, json};
+use vault::clock::SystemClock;
 
 use super::raw::{basic, request, session_with, transcript};
 use super::serving::{PURPOSE, Serving};

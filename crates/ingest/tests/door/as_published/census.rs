@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use engine::vault::Vault;
 use reference::Gender;
+use vault::Vault;
 
 use super::{World, put, put_customers, put_workbook, town};
 

@@ -2,8 +2,8 @@
 
 use std::io::{Cursor, Write};
 
-use engine::vault::{Vault, masts};
 use rust_xlsxwriter::{Format, Workbook};
+use vault::{Vault, masts};
 
 use super::{CELLS, World, put, put_day, put_workbook, town, with_zones};
 

@@ -3,10 +3,10 @@
 use std::sync::Arc;
 
 use arrow::array::{ArrayRef, BinaryArray, RecordBatch, StringArray};
-use engine::vault::Vault;
 use ingest::geography::Chosen;
 use parquet::arrow::ArrowWriter;
 use parquet::file::metadata::KeyValue;
+use vault::Vault;
 
 use super::{CELLS, EVENTS, World, event, put, put_customers, put_day, town, with_zones};
 

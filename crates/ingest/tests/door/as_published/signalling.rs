@@ -1,6 +1,6 @@
 //! Events alone, with the positions of their masts.
 
-use engine::vault::masts;
+use vault::masts;
 
 use super::{CELLS, World, put, town};
 

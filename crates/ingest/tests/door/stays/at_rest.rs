@@ -3,11 +3,12 @@
 use std::fs;
 use std::path::PathBuf;
 
-use engine::keys::life::{self, Early};
-use engine::vault::{Vault, table};
-use engine::{SystemClock, Today};
 use ingest::retention::{self, Mode};
 use ingest::rights::{self, Request};
+use vault::clock::SystemClock;
+use vault::keys::Today;
+use vault::keys::life::{self, Early};
+use vault::{Vault, table};
 
 use super::{CUSTOMERS, DAY, ONE, STAYS, World, adult, events, stays, world, write_day};
 

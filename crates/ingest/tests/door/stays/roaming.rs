@@ -1,9 +1,9 @@
 //! Customers abroad, and visitors from abroad.
 
-use engine::SystemClock;
-use engine::vault::stay::SegmentKind;
 use ingest::IngestReport;
 use ingest::rights::{self, Request};
+use vault::clock::SystemClock;
+use vault::stay::SegmentKind;
 
 use super::{DAY, EVENTS, ONE, STAYS, World, events, stays, world};
 

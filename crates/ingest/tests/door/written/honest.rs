@@ -113,7 +113,7 @@ fn a_town_is_one_however_its_name_is_written_and_a_postcode_may_name_its_country
     world.write("zones.csv", "cp,provincia,lat,lon", &places.map(str::to_owned));
     world.write("customers.csv", CUSTOMERS, &people(&|it| it.replace(&postcode(0), "GB-41001")));
     load(&world).unwrap();
-    let land = engine::vault::Vault::open(&world.instance).unwrap().geography().unwrap();
+    let land = vault::Vault::open(&world.instance).unwrap().geography().unwrap();
     let regions: Vec<&str> = land.regions.iter().map(|it| it.code.as_str()).collect();
     assert_eq!(regions, ["San José", "Sevilla"]);
     assert!(world.people().iter().all(|it| Some(it.3) == land.sector_index("41001")));

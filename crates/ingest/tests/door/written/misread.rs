@@ -3,13 +3,13 @@
 use std::io::Write;
 use std::sync::Arc;
 
-use engine::SystemClock;
 use flate2::Compression;
 use flate2::write::GzEncoder;
 use ingest::{IngestOptions, ingest};
 use parquet::data_type::{ByteArray, ByteArrayType, Int96, Int96Type};
 use parquet::file::writer::SerializedFileWriter;
 use parquet::schema::parser::parse_message_type;
+use vault::clock::SystemClock;
 
 use super::*;
 

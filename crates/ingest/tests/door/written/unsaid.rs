@@ -1,7 +1,7 @@
 //! What files leave to be guessed: half a day, a placeholder for a birth, what an empty flag means, whose a number was.
 
-use engine::SystemClock;
 use ingest::rights::{self, Request};
+use vault::clock::SystemClock;
 
 use super::*;
 

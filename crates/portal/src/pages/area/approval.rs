@@ -7,9 +7,10 @@ use axum::Extension;
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Redirect, Response};
 use engine::run::{Partner, Party, Run, of_access};
-use engine::{Instance, Result};
+use error::Result;
 use reference::Level;
 use serde_json::json;
+use vault::instance::Instance;
 
 use super::request::{Request, State};
 use super::{Wish, Zoning, preview};

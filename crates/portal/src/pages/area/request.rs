@@ -2,10 +2,9 @@
 
 use std::fs;
 
-use engine::instance::{listed, write_new};
-use engine::{Error, Instance, Result};
-use error::{Code, io_error};
+use error::{Code, Error, Result, io_error};
 use serde::{Deserialize, Serialize};
+use vault::instance::{Instance, listed, write_new};
 
 use super::{Drawing, Fitted};
 

@@ -7,17 +7,19 @@ use std::path::Path;
 use std::sync::{Arc, LazyLock};
 
 use arrow::array::{ArrayRef, UInt8Array, UInt16Array, UInt32Array};
-use engine::policy::Policy;
-use engine::vault::homes::{self, EarlierHome};
-use engine::vault::table::TableWriter;
-use engine::vault::{Snapshot, Vault};
-use engine::{Instance, SystemClock, product};
 use ingest::IngestOptions;
 use ingest::own_zones::{self, Adding};
+use planning::policy::Policy;
+use planning::product;
 use publication::Period;
 use reference::{Shape, SiteList};
 use simulator::{Format, World};
 use tempfile::TempDir;
+use vault::clock::SystemClock;
+use vault::homes::{self, EarlierHome};
+use vault::instance::Instance;
+use vault::table::TableWriter;
+use vault::{Snapshot, Vault};
 
 const DAYS: u16 = 4;
 /// The first minute of the month in London, in milliseconds since 1970.

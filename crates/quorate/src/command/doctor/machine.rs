@@ -3,11 +3,12 @@
 //! These findings are warnings, because the data folder is intact and most commands still work.
 
 use engine::run::read_ledger;
-use engine::vault::Vault;
-use engine::{Clock, Instance};
 use jiff::Timestamp;
 use nix::sys::resource::{RLIM_INFINITY, Resource, getrlimit};
 use serde::Serialize;
+use vault::Vault;
+use vault::clock::Clock;
+use vault::instance::Instance;
 
 use crate::command::{PROGRAM, thousands};
 
@@ -38,7 +39,7 @@ impl Machine {
         let manifest = Vault::open(instance).ok().map(|it| serde_json::json!(it.manifest()));
         let history = read_ledger(instance).ok();
         let last_entry = history.and_then(|it| it.entries().last()?.at.parse().ok());
-        let free_bytes = Some(engine::instance::free(&instance.root)).filter(|it| *it != u64::MAX);
+        let free_bytes = Some(vault::instance::free(&instance.root)).filter(|it| *it != u64::MAX);
         let clock = clock.now();
         let warnings = [
             files,

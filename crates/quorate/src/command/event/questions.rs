@@ -4,9 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use access::Trail;
-use engine::Result;
-use engine::policy::{Policy, Within};
+use error::Result;
 use jiff::civil::Date;
+use planning::policy::{Policy, Within};
 use privacy::Budget;
 use publication::Ratio;
 use publication::crowd::{OrdinaryUse, Sightings};

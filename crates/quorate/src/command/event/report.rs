@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use engine::Result;
+use error::Result;
 use jiff::civil::Date;
 use publication::Ratio;
 use reference::Level;

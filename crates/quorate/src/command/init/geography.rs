@@ -3,8 +3,7 @@
 use std::path::PathBuf;
 
 use clap::{ArgGroup, Args, ValueEnum};
-use engine::Result;
-use error::{Code, Error};
+use error::{Code, Error, Result};
 use ingest::geography::{Chosen, NamedLevel};
 use ingest::shapes::{Features, invalid, shape};
 use reference::{Geography, Level, Shape};

@@ -52,7 +52,7 @@ fn zone_at(lat: f64, lon: f64, country: Option<&str>, zones: &str) -> String {
         let position = fields.next()?;
         let (north, east) = position.split_at(position.rfind(['+', '-'])?);
         let city = Point::new(degrees(north, 2)?, degrees(east, 3)?);
-        let zone = fields.next().filter(|it| engine::clock::time_zone(it).is_ok())?;
+        let zone = fields.next().filter(|it| vault::clock::time_zone(it).is_ok())?;
         Some((city.distance_m(Point::new(lat, lon)), zone))
     });
     let nearest = cities.min_by(|(one, _), (other, _)| one.total_cmp(other));

@@ -4,10 +4,10 @@ use std::fs::OpenOptions;
 use std::io::Write;
 
 use clap::Args;
-use engine::{Instance, Result};
-use error::io_error;
+use error::{Result, io_error};
 use publication::Period;
 use serde_json::json;
+use vault::instance::Instance;
 
 /// What becomes `[run]` in `quorate.toml`.
 #[derive(Args)]

@@ -4,8 +4,7 @@ use std::path::Path;
 use std::time::Duration;
 
 use clap::Args;
-use engine::{Error, Result};
-use error::Code;
+use error::{Code, Error, Result};
 use lab::{Endpoint, Report, Response, Target};
 use reqwest::header::CONTENT_TYPE;
 use reqwest::redirect::Policy;

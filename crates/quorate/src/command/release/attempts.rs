@@ -1,7 +1,7 @@
 //! What became of the products of one `quorate release run`: a failure is reported once all were tried.
 
 use engine::run::Outcome;
-use engine::{Error, Result};
+use error::{Error, Result};
 
 use super::describe;
 use crate::output::Output;

@@ -1,11 +1,11 @@
 //! `quorate release run zone_visitors --for PARTNER`, and the partners of `--all`.
 
 use access::{Happened, Name, Trail};
-use engine::policy::Policy;
 use engine::run::{OWN_PRODUCT, Outcome, Partner, Party, Program, Run, of_access};
-use engine::{Error, Instance, Result};
-use error::{Code, Kind};
+use error::{Code, Error, Kind, Result};
+use planning::policy::Policy;
 use publication::Period;
+use vault::instance::Instance;
 
 use super::How;
 use crate::command::decide::owed;

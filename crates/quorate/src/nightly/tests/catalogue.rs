@@ -16,7 +16,7 @@ fn allocated(settings: &str) -> (TempDir, Site) {
     let folder = site.instance().policy_dir();
     fs::remove_dir_all(&folder).unwrap();
     fs::create_dir(&folder).unwrap();
-    engine::product::write_catalogue(&folder, NonZeroU64::MIN).unwrap();
+    planning::product::write_catalogue(&folder, NonZeroU64::MIN).unwrap();
     site.edit("policy/policy.toml", "coverage = []", "coverage = [\"BL\"]");
     site.lists(&PRODUCTS);
     (root, site)

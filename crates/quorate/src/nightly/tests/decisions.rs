@@ -58,7 +58,7 @@ impl Site {
     pub(super) fn rows(&self, day: Date) -> u64 {
         let vault = Vault::open(&self.instance()).unwrap();
         let stored = &vault.record(Period::of(day)).presence.days[&day.to_string()];
-        engine::vault::table::row_count(&vault.table(stored).unwrap()).unwrap()
+        vault::table::row_count(&vault.table(stored).unwrap()).unwrap()
     }
 
     /// The days of a month that the series has drawn.

@@ -208,7 +208,8 @@ impl Scene {
         );
         std::thread::spawn(move || said.count());
         let books =
-            engine::run::books(&engine::Instance::open(&world.path("data")).unwrap()).unwrap();
+            engine::run::books(&vault::instance::Instance::open(&world.path("data")).unwrap())
+                .unwrap();
         let releases =
             engine::run::lives(&books.read().unwrap()).into_iter().map(|it| it.id).collect();
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();

@@ -3,8 +3,7 @@
 use std::time::{Duration, Instant};
 
 use bytes::BytesMut;
-use engine::Error;
-use error::Code;
+use error::{Code, Error};
 use pgwire::api::ConnectionHandle;
 use pgwire::error::PgWireError;
 use pgwire::messages::PgWireBackendMessage;

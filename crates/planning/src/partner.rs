@@ -9,8 +9,8 @@ use publication::Period;
 use publication::dimension::Dimension;
 use reference::{Geography, Level, OwnZone};
 
+use crate::policy::Policy;
 use error::{Error, Result};
-use planning::policy::Policy;
 use vault::instance::Instance;
 
 use super::party::{Party, Who, of_access};

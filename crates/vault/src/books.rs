@@ -2,19 +2,19 @@
 
 use std::sync::Arc;
 
+use crate::clock::Clock;
+use crate::instance::Instance;
+use crate::keys::checkpoint_signer;
 use error::{Code, Error, Result};
 use jiff::{RoundMode, Timestamp, TimestampRound, Unit};
 use ledger::disk::{Disk, Machine, Patience};
 use ledger::{History, Ledger, LedgerError, Reader, Verified};
-use vault::clock::Clock;
-use vault::instance::Instance;
-use vault::keys::checkpoint_signer;
 
 /// Refuses an empty ledger when publications exist: its budget would start again from zero.
 ///
 /// # Errors
 /// `L20` in that case.
-pub(crate) fn check_there(instance: &Instance, history: &History) -> Result<()> {
+pub fn check_there(instance: &Instance, history: &History) -> Result<()> {
     if !history.entries().is_empty() {
         return Ok(());
     }
@@ -59,7 +59,11 @@ pub fn hold_ledger(instance: &Instance, waiting: &dyn Fn()) -> Result<Ledger> {
     }
 }
 
-pub(crate) fn hold_ledger_with(instance: &Instance, patience: Patience) -> Result<Ledger> {
+/// The same, waiting as long as `patience` says.
+///
+/// # Errors
+/// As [`read_ledger`]; `L11` when another writer outlasts it.
+pub fn hold_ledger_with(instance: &Instance, patience: Patience) -> Result<Ledger> {
     let (dir, anchor) = (instance.ledger_dir(), instance.anchor_path()?);
     let signer = checkpoint_signer(instance)?;
     let opened = Ledger::open_on(Arc::new(Machine), &dir, &anchor, signer, patience);
@@ -111,7 +115,7 @@ pub fn ledger_error(cause: &LedgerError) -> Error {
 }
 
 /// The present minute.
-pub(crate) fn minute(clock: &dyn Clock) -> Timestamp {
+pub fn minute(clock: &dyn Clock) -> Timestamp {
     let now = clock.now();
     let to_minute = TimestampRound::new().smallest(Unit::Minute).mode(RoundMode::Trunc);
     now.round(to_minute).unwrap_or(now)
