@@ -264,7 +264,43 @@ fn tables(publication: &Publication, weighted: Option<&Weighted>, land: &Geograp
         next += rows.len();
         table(sheet, (name, sparse.get(name).copied()), &rows, land, weighted.map(|it| (it, first)))
     });
-    tables.map(|it| Table { title: format!("{}{days}", it.title), ..it }).collect()
+    let named = |mut table: Table| {
+        table.title.push_str(&days);
+        for measure in &mut table.measures {
+            say_what_is_counted(measure, &publication.manifest.product);
+        }
+        table
+    };
+    tables.map(named).collect()
+}
+
+/// Titles the columns `rows` and `average_day` by what they count in a product; their names stay.
+fn say_what_is_counted(measure: &mut Measure, product: &str) {
+    let counted = counted_by_rows(product);
+    if let Some(rest) = measure.title.strip_prefix("Rows") {
+        measure.title = format!("{}{rest}", title(counted));
+        counted.clone_into(&mut measure.unit);
+    } else if let Some(rest) = measure
+        .title
+        .strip_prefix("Average day")
+        .filter(|_| ["trips", "non-residents"].contains(&counted))
+    {
+        measure.title = format!("{} on an average day{rest}", title(counted));
+        counted.clone_into(&mut measure.unit);
+    }
+}
+
+/// What the column `rows` of a product counts.
+pub(crate) fn counted_by_rows(product: &str) -> &'static str {
+    match product {
+        "trips" => "trips",
+        "commuting" => "commuters",
+        "inbound" | "outbound" => "journeys",
+        "visitors" | "zone_visitors" | "catchment" | "profiles" => "stays",
+        _ if publication::is_footfall(product) => "non-residents",
+        _ if product.contains("web") => "visits",
+        _ => "records",
+    }
 }
 
 /// `sparse` are the dimensions of a table that lists only published cells. `weighted` comes with the position of the first row in the sheet.

@@ -194,12 +194,21 @@ pub fn list(land: &Geography) -> Result<String> {
     Ok(String::from_utf8_lossy(&bytes).into_owned())
 }
 
+/// `tracts`, `counties`, `parishes`.
+fn plural(noun: &str) -> String {
+    match noun.strip_suffix('y') {
+        Some(stem) if !stem.ends_with(['a', 'e', 'o', 'u']) => format!("{stem}ies"),
+        _ if ["s", "x", "sh", "ch"].iter().any(|end| noun.ends_with(end)) => format!("{noun}es"),
+        _ => format!("{noun}s"),
+    }
+}
+
 /// The levels of a hierarchy. A role without a level of its own has the zones and the label of the next finer one.
 fn levels(named: &[NamedLevel]) -> Result<Levels> {
     let roles = ROLES.into_iter().enumerate().chain([(2, Level::Area)]).map(|(at, role)| {
         let label = named[at.min(named.len() - 1)].name.replace('_', " ");
         let name = named.get(at).filter(|_| role != Level::Area).map_or(role.name(), |it| &it.name);
-        (role, LevelName { name: name.to_owned(), plural: format!("{label}s"), label })
+        (role, LevelName { name: name.to_owned(), plural: plural(&label), label })
     });
     let levels = Levels::new(System::Hierarchy, roles);
     let others = Measure::ALL.into_iter().map(Measure::name).chain(RESERVED.split_whitespace());

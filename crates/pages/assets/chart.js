@@ -22,7 +22,7 @@
     });
   }
 
-  const colour = it => `var(--k${it.series % 4})`;
+  const colour = it => `var(--k${it.series % 5})`;
 
   function lines(points) {
     const line = { x: "at", z: "series" };
@@ -30,7 +30,7 @@
       Plot.areaY(points, { ...line, y1: "lo", y2: "hi", fill: colour, fillOpacity: 0.16 }),
       // Dashes tell the series apart without colour.
       ...[...new Set(points.map(it => it.series))].map(series => Plot.lineY(points.filter(it => it.series === series), {
-        ...line, y: "value", stroke: colour, strokeWidth: 2.5, strokeDasharray: [null, "7 5", "1 5", "9 4 1 4"][series % 4],
+        ...line, y: "value", stroke: colour, strokeWidth: 2.5, strokeDasharray: [null, "7 5", "1 5", "9 4 1 4", "14 5"][series % 5],
       })),
       Plot.dot(points, { x: "at", y: "value", fill: colour, r: 2.2 }),
     ];
@@ -52,7 +52,7 @@
     const top = Math.max(1, ...points.flatMap(it => [it.value, it.hi]).filter(Number.isFinite));
     const number = it => it.toLocaleString(document.documentElement.lang, { useGrouping: "always" });
     const room = 8 + 7 * Math.max(...rows.map(it => it.tick.length));
-    const every = [1, 2, 3, 6].find(it => it * (width - 60) / rows.length > room) ?? 12;
+    const every = [1, 2, 3, 4, 6].find(it => it * (width - 60) / rows.length > room) ?? 12;
     const slot = { x1: it => it.at - 0.5, x2: it => it.at + 0.5, y1: 0, y2: top };
     const chart = Plot.plot({
       width, height, marginLeft: 18 + 7 * number(Math.round(top)).length, marginRight: 10, marginTop: 12,

@@ -23,7 +23,7 @@ use pages::report;
 use planning::policy::Policy;
 use publication::dimension::Dimension;
 use publication::{Publication, Weighted};
-use reference::{Sector, Shape};
+use reference::{Geography, Point, Sector, Shape};
 use simulator::score::ProductScore;
 use vault::Vault;
 use vault::instance::Instance;
@@ -40,8 +40,8 @@ use summary::Summary;
 /// The name of the zone that the demo draws.
 const ZONE: &str = "Stadium quarter";
 
-/// 4 km around the stadium: a few sectors.
-const ZONE_RADIUS_M: f64 = 4_000.0;
+/// The metres around the stadium that make a few sectors: in a town, or else in the country.
+const ZONE_RADII_M: [f64; 2] = [1_500.0, 4_000.0];
 
 /// What the demo ends with.
 pub struct Shown {
@@ -65,7 +65,12 @@ pub fn prepare(demo: &Settings) -> Result<Shown> {
     let (earlier, october) = (earlier.into_iter().collect::<Vec<_>>(), Month::october(demo, size)?);
     let instance = folder::data(demo, &october.simulated.areas)?;
     for month in &earlier {
-        publish(&instance, month)?;
+        let (_, mut publications) = publish(&instance, month)?;
+        // October's first week begins in September, so the truth of these days is kept too.
+        publications.retain(|it| it.manifest.product == "footfall");
+        if !publications.is_empty() {
+            distance::scores(&instance, month, &publications)?;
+        }
     }
     let (loaded, publications) = publish(&instance, &october)?;
     let policy = Policy::read(&instance)?;
@@ -116,7 +121,11 @@ fn load(instance: &Instance, month: &Month) -> Result<serde_json::Value> {
 
 /// Adds a circle around the stadium as a zone. The guard may refuse it for a very small operator, which then has none.
 fn draw_zone(instance: &Instance, stadium: &Sector) -> Result<()> {
-    let circle = Shape::circle((stadium.lat, stadium.lon), ZONE_RADIUS_M);
+    let [town, country] = ZONE_RADII_M;
+    let middle = Point::new(stadium.lat, stadium.lon);
+    let is_near = |it: &&Sector| Point::new(it.lat, it.lon).distance_m(middle) <= town;
+    let is_in_town = Geography::built_in().sectors.iter().filter(is_near).count() > 2;
+    let circle = Shape::circle((stadium.lat, stadium.lon), if is_in_town { town } else { country });
     let circle = circle.map_err(|cause| ingest::shapes::invalid(ZONE, cause))?;
     let how = Adding { snaps: true, ..Adding::default() };
     match own_zones::add(instance, &[(ZONE.to_owned(), circle)], how) {

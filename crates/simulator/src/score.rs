@@ -17,18 +17,22 @@ mod tally;
 #[cfg(test)]
 mod tests;
 mod town;
+mod truth_files;
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use serde::{Deserialize, Serialize};
 
+use crate::diary::Diary;
 use facts::{Scene, Source};
 pub use figure::{FigureScore, Overall};
 use lists::NamedList;
 use release::Release;
 use tally::{Member, Tally};
 pub use town::{Address, CensusGroup, Position, Town, Zones, Zoning};
+#[doc(hidden)]
+pub use truth_files::score_and_keep_truth;
 
 /// A file that cannot be scored.
 #[derive(Debug, thiserror::Error)]
@@ -81,6 +85,16 @@ pub fn score(
     choices: &Choices,
     folders: &[PathBuf],
 ) -> Result<Vec<ProductScore>, ScoreError> {
+    Ok(count(town, choices, folders, &mut |_| ())?.into_iter().map(Scoring::finish).collect())
+}
+
+/// Counts the truth of each release, and shows every diary to `also`.
+fn count(
+    town: &Town,
+    choices: &Choices,
+    folders: &[PathBuf],
+    also: &mut dyn FnMut(&Diary),
+) -> Result<Vec<Scoring>, ScoreError> {
     let mut products = Vec::new();
     for release in Release::read_all(folders)? {
         products.push(Scoring::begin(release, town, choices)?);
@@ -88,6 +102,7 @@ pub fn score(
     let mut number = 0;
     town.replay(|diary| {
         number += 1;
+        also(diary);
         for Scoring { source, lists, tallies, .. } in &mut products {
             let (facts, is_counted) = match source {
                 Some(Source::Customers(facts)) => (facts, true),
@@ -110,7 +125,7 @@ pub fn score(
             }
         }
     }
-    Ok(products.into_iter().map(Scoring::finish).collect())
+    Ok(products)
 }
 
 /// A release whose truth is being counted.

@@ -14,10 +14,10 @@ pub struct Demo {
     /// The output folder; a second run resumes where the first stopped, with the same operator.
     #[arg(long, default_value = "quorate-demo", value_name = "DIR")]
     pub dir: PathBuf,
-    /// Number of SIMs of the simulated operator [default: 100000].
+    /// Simulate so many SIMs from Stevenage outwards, instead of 97,000 in Luton.
     #[arg(long, value_name = "N")]
     pub subscribers: Option<u32>,
-    /// Number of days of each month, from the first; the match is on 7 October [default: 7].
+    /// Number of days of each month; the match is on 7 October [default: 11 in Luton, else 7].
     #[arg(long, value_name = "D", value_parser = value_parser!(u16).range(1..=31))]
     pub days: Option<u16>,
     /// 2 for September and October 2026, 1 for October alone [default: 2].

@@ -7,7 +7,7 @@ use ingest::own_zones;
 use pages::report::TruthRow;
 use publication::Publication;
 use simulator::Truth;
-use simulator::score::{Choices, ProductScore, Town, Zones, score};
+use simulator::score::{Choices, ProductScore, Town, Zones, score_and_keep_truth};
 use vault::instance::Instance;
 
 use super::operator::Month;
@@ -69,7 +69,8 @@ fn compute(
             .collect(),
         policy_dir: &instance.policy_dir(),
     };
-    score(&town, &choices, &folders).map_err(|cause| Error::fault_from(Code::F01, cause))
+    score_and_keep_truth(&town, &choices, &folders, &month.folder.join("truth"))
+        .map_err(|cause| Error::fault_from(Code::F01, cause))
 }
 
 /// One row for the people of each published table that the page shows.

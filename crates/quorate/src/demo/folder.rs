@@ -28,13 +28,32 @@ pub struct Size {
     #[serde(default = "one")]
     pub months: u8,
     pub seed: u64,
+    #[serde(default)]
+    pub market: Market,
+}
+
+/// Where the operator's customers live.
+#[derive(Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Market {
+    /// Any number of them, in the postcode areas from Stevenage outwards.
+    #[default]
+    Stevenage,
+    /// Two in five people of one town, on days that run from September into October.
+    Luton,
 }
 
 const fn one() -> u8 {
     1
 }
 
-const USUAL: Size = Size { subscribers: 100_000, days: 7, months: 2, seed: 1 };
+/// Small groups are hidden, so only a real operator's density shows what one would get. Luton's districts are of a
+/// city's size, and few enough for three whole weeks in a short run.
+const TOWN: Size =
+    Size { subscribers: 97_000, days: 11, months: 2, seed: 1, market: Market::Luton };
+
+/// What `--subscribers` and `--fixed-prices` start from.
+const REGION: Size = Size { subscribers: 100_000, days: 7, market: Market::Stevenage, ..TOWN };
 
 /// The size of the folder's demo, or of a new one. A folder of another demo is not touched.
 pub fn claim(demo: &Settings) -> Result<Size> {
@@ -44,6 +63,7 @@ pub fn claim(demo: &Settings) -> Result<Size> {
         days: demo.days.unwrap_or(rest.days),
         months: demo.months.unwrap_or(rest.months),
         seed: demo.seed.unwrap_or(rest.seed),
+        market: rest.market,
     };
     if let Ok(text) = fs::read_to_string(&path) {
         return serde_json::from_str(&text).ok().filter(|it| asked(*it) == *it).ok_or_else(|| {
@@ -58,7 +78,7 @@ pub fn claim(demo: &Settings) -> Result<Size> {
             .at(demo.dir.display())
             .remedy("choose another --dir"));
     }
-    let size = asked(USUAL);
+    let size = asked(if demo.subscribers.is_some() || demo.fixed_prices { REGION } else { TOWN });
     let text = serde_json::to_string(&size).map_err(|it| Error::fault_from(Code::F20, it))?;
     let made = fs::create_dir_all(&demo.dir).and_then(|()| fs::write(&path, text));
     made.map(|()| size).map_err(|cause| io_error("write", &path, &cause))

@@ -4,6 +4,7 @@ use std::fs;
 use std::path::PathBuf;
 
 use error::{Code, Error, Result, io_error};
+use jiff::ToSpan;
 use jiff::civil::{Date, Weekday};
 use publication::Period;
 use reference::{Geography, Sector};
@@ -11,13 +12,10 @@ use simulator::{Rates, World};
 use vault::Vault;
 use vault::instance::Instance;
 
-use super::folder::{Settings, Size};
+use super::folder::{Market, Settings, Size};
 use super::provenance;
 use crate::command::simulate::simulate;
 use crate::output::Output;
-
-/// The postcode area from which the operator grows: sectors of ordinary size, two regions.
-const ORIGIN: &str = "SG";
 
 /// 15 % of the customers nearby go to the match: the crowd of a large stadium, which stands out of the daily noise.
 const CROWD: f64 = 0.15;
@@ -36,7 +34,12 @@ pub struct Month {
 
 impl Month {
     pub fn september(demo: &Settings, size: Size) -> Result<Self> {
-        let world = world(demo, Size { days: size.days.min(30), ..size }, 9, 0.0);
+        let days = size.days.min(30);
+        let mut world = world(demo, Size { days, ..size }, 9, 0.0);
+        if size.market == Market::Luton {
+            // Its last days, so that a week runs on into October and the match has an ordinary day a week before.
+            world.first_day = world.first_day.saturating_add((30 - i32::from(days)).days());
+        }
         Self::of(world, demo.dir.join("operator-september"), "demo-load-september.json")
     }
 
@@ -105,11 +108,12 @@ impl Month {
 /// A month of 2026, with the share of customers who go to a match.
 fn world(
     demo: &Settings,
-    Size { subscribers, days, seed, .. }: Size,
+    Size { subscribers, days, seed, market, .. }: Size,
     month: i8,
     crowd: f64,
 ) -> World {
-    let (first_day, origin) = (Date::constant(2026, month, 1), ORIGIN.to_owned());
+    let area = if market == Market::Luton { "LU" } else { "SG" };
+    let (first_day, origin) = (Date::constant(2026, month, 1), area.to_owned());
     // Only in a varied world does anybody go abroad, which the catalogue counts.
     let is_varied = !demo.fixed_prices;
     let visitor = if is_varied { VISITORS } else { Rates::default().visitor };

@@ -109,7 +109,7 @@ impl Summary {
         let own = &self.simulated;
         let _ = writeln!(
             text,
-            "\nA simulated operator: {} SIMs in {}, the first {} days of {} (seed {})\n  \
+            "\nA simulated operator: {} SIMs in {}, {} days of {} (seed {})\n  \
              {} events and {} web records in October, which the rest of this summary is about",
             thousands(own.customers),
             own.areas.join(" "),

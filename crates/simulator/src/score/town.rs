@@ -18,7 +18,7 @@ use crate::world::days_of;
 pub struct Town {
     pub(super) world: World,
     pub(super) days: Vec<Day>,
-    land: Land,
+    pub(super) land: Land,
     /// One for each spot.
     addresses: Vec<Address>,
 }

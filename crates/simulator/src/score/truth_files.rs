@@ -1,0 +1,85 @@
+//! The true cells behind the scores as files, so that any figure of a page can be held against them.
+//!
+//! `cells.csv` has a row for each cell and figure of a published table, with labels such as `present_in=LU1|day=2026-10-07`.
+//! `crowd.csv` has the people of the first cup match by home, age and gender.
+
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+
+use jiff::civil::Weekday;
+
+use super::release::LABEL_END;
+use super::{Choices, ProductScore, ScoreError, Scoring, Town, count};
+use crate::diary::{Diary, Stay};
+use crate::land::SPOTS;
+
+/// Customers and adults, by home district, home authority, age and gender.
+type Crowd<'labels> = BTreeMap<[&'labels str; 4], (u32, f64)>;
+
+/// As [`super::score`], and writes the true cells into the folder `to`.
+///
+/// # Errors
+/// [`ScoreError`] naming a file that cannot be read or written.
+pub fn score_and_keep_truth(
+    town: &Town,
+    choices: &Choices,
+    folders: &[PathBuf],
+    to: &Path,
+) -> Result<Vec<ProductScore>, ScoreError> {
+    let mut crowd = Crowd::new();
+    let match_day = town.days.iter().find(|day| day.date.weekday() == Weekday::Wednesday);
+    let is_at_match = |stay: &Stay| {
+        match_day.is_some_and(|day| day.position == stay.day)
+            && u32::try_from(stay.spot / SPOTS) == Ok(town.land.stadium)
+            && (stay.minutes.start / 60, stay.minutes.end / 60) == (17, 23)
+    };
+    let products = count(town, choices, folders, &mut |diary: &Diary| {
+        if diary.stays.iter().any(is_at_match) {
+            let home = &choices.zoning.of_spots[diary.home];
+            let labels =
+                [home.district.as_str(), &home.lad, diary.age_band.label(), diary.gender.code()];
+            let (customers, adults) = crowd.entry(labels).or_default();
+            *customers += 1;
+            *adults += diary.adults;
+        }
+    })?;
+    write_cells(&products, &to.join("cells.csv"))
+        .and_then(|()| write_crowd(&crowd, &to.join("crowd.csv")))
+        .map_err(|cause| ScoreError::new(to, &cause))?;
+    Ok(products.into_iter().map(Scoring::finish).collect())
+}
+
+fn write_cells(products: &[Scoring], path: &Path) -> csv::Result<()> {
+    let mut file = csv::Writer::from_path(path)?;
+    file.write_record(["product", "table", "measure", "labels", "counts", "value"])?;
+    for Scoring { release, tallies, .. } in products {
+        for (table, tally) in release.tables.iter().zip(tallies) {
+            for figure in &table.figures {
+                let counts = if figure.is_population { "adults" } else { "customers" };
+                for (key, value) in tally.iter().filter_map(|it| it.truth_of(figure)).flatten() {
+                    let labels = table.columns.iter().zip(key.split(LABEL_END));
+                    let labels: Vec<_> =
+                        labels.map(|(column, label)| format!("{column}={label}")).collect();
+                    file.serialize((
+                        &release.product,
+                        &table.name,
+                        &figure.measure,
+                        labels.join("|"),
+                        counts,
+                        value.round(),
+                    ))?;
+                }
+            }
+        }
+    }
+    Ok(file.flush()?)
+}
+
+fn write_crowd(crowd: &Crowd<'_>, path: &Path) -> csv::Result<()> {
+    let mut file = csv::Writer::from_path(path)?;
+    file.write_record(["district", "lad", "age_band", "gender", "customers", "adults"])?;
+    for (labels, (customers, adults)) in crowd {
+        file.serialize((labels, customers, adults.round()))?;
+    }
+    Ok(file.flush()?)
+}
