@@ -44,8 +44,14 @@ pub(crate) fn run(root: &Path) -> Outcome {
     let products = node("products.mjs").arg(scratch.join("products")).status()?;
     let answers = node("answers.mjs").arg(scratch.join("products")).status()?;
     let demo = node("demo.mjs").arg(scratch.join("demo")).status()?;
+    // The questions spend budget and add clients, so each run needs a new demo.
+    let town = scratch.join("town");
+    if town.exists() {
+        fs::remove_dir_all(&town)?;
+    }
+    let questions = node("questions.mjs").arg(town).status()?;
     let national = node("national.mjs").arg(scratch.join("national")).status()?;
-    if [walks, products, answers, demo, national].iter().all(ExitStatus::success) {
+    if [walks, products, answers, demo, questions, national].iter().all(ExitStatus::success) {
         Ok(())
     } else {
         Err("a step failed".into())

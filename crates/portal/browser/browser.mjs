@@ -1,6 +1,7 @@
 // Chromium, people who use it, and what is checked on every page that they reach.
 
 import assert from "node:assert/strict";
+import { spawn } from "node:child_process";
 import fs from "node:fs";
 import path from "node:path";
 import axe from "axe-core";
@@ -18,6 +19,24 @@ export function launch() {
   const found = process.env.PATH.split(path.delimiter).flatMap(folder => names.map(it => path.join(folder, it))).find(fs.existsSync);
   assert(found, "Chromium is not on PATH");
   return chromium.launch({ executablePath: found, args: ["--disable-gpu", "--disable-quic"] });
+}
+
+/** Runs the demo until its portal answers. */
+export async function startDemo(program, args) {
+  const server = spawn(program, ["demo", ...args], { stdio: ["ignore", "ignore", "pipe"] }), stop = () => server.kill();
+  process.on("exit", stop);
+  let said = "";
+  await new Promise((done, fail) => {
+    server.stderr.on("data", text => (said += text).includes("answering") && done());
+    server.on("exit", () => fail(new Error(said)));
+  });
+  return { origin: said.match(/http:\/\/127[\d.:]+/)[0], stop };
+}
+
+/** The rows of a CSV file, by the names of its columns. */
+export function rowsOf(file) {
+  const [head, ...lines] = String(file).trim().split(/\r?\n/).map(line => [...`${line},`.matchAll(/(?:"([^"]*)"|([^,]*)),/g)].map(it => it[1] ?? it[2]));
+  return lines.map(it => Object.fromEntries(head.map((name, at) => [name, it[at]])));
 }
 
 /** A browser of its own at the portal's door. */
@@ -67,11 +86,11 @@ export async function drawn(page) {
 }
 
 /** Checks a page with axe at 390 and 1,280 pixels; QUORATE_SCREENSHOTS names a folder for pictures of both. */
-export async function audit(page, name) {
+export async function audit(page, name, widths = [390, 1280]) {
   await drawn(page);
   await page.evaluate(axe.source);
   const before = page.viewportSize();
-  for (const width of [390, 1280]) {
+  for (const width of widths) {
     await page.setViewportSize({ width, height: 800 });
     await drawn(page);
     const { violations } = await page.evaluate(runOnly => window.axe.run({ runOnly, resultTypes: ["violations"] }), RULES);

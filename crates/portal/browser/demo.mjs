@@ -3,23 +3,16 @@
 // Usage: node demo.mjs REPOSITORY PROGRAM FOLDER
 
 import assert from "node:assert/strict";
-import { execFileSync, spawn } from "node:child_process";
+import { execFileSync } from "node:child_process";
 import fs from "node:fs";
 import path from "node:path";
-import { audit, audited, download, faults, launch, press, says, step, visitor } from "./browser.mjs";
+import { audit, audited, download, faults, launch, press, says, startDemo, step, visitor } from "./browser.mjs";
 
 const [, program, folder] = process.argv.slice(2), data = path.join(folder, "data");
 const run = (...args) => execFileSync(program, args, { cwd: data, encoding: "utf8", stdio: "pipe" });
 
 if (!process.env.QUORATE_KEEP_DEMO) fs.rmSync(folder, { recursive: true, force: true });
-const server = spawn(program, ["demo", "--dir", folder, "--subscribers", "40000"], { stdio: ["ignore", "ignore", "pipe"] });
-process.on("exit", () => server.kill());
-let said = "";
-await new Promise((done, fail) => {
-  server.stderr.on("data", text => (said += text).includes("answering") && done());
-  server.on("exit", () => fail(new Error(said)));
-});
-const origin = said.match(/http:\/\/127[\d.:]+/)[0], browser = await launch();
+const { origin, stop } = await startDemo(program, ["--dir", folder, "--subscribers", "40000"]), browser = await launch();
 const policy = path.join(data, "policy/policy.toml"), usual = fs.readFileSync(policy, "utf8");
 if (!fs.existsSync(path.join(data, "agreements/far-away.toml"))) {
   run("partner", "add", "far-away", "--kind", "authority", "--purpose", "planning", "--products", "residents,presence", "--areas", "AB");
@@ -90,4 +83,4 @@ await step("Demo: axe, policy violations and outside requests", () => {
   return `${audited.size} pages`;
 });
 await browser.close();
-server.kill();
+stop();
