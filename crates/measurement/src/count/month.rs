@@ -25,6 +25,7 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use jiff::civil::Date;
+use publication::dimension::Dimension;
 use publication::{Measure, View};
 use reference::{Geography, Network, Point};
 use serde::{Deserialize, Serialize};
@@ -208,6 +209,8 @@ enum RowForm {
     Kilometres,
     /// The full hours of non-residents' stays.
     Footfall,
+    /// Present people without dates, whose silent hours follow their other days.
+    AverageDay,
 }
 
 /// How the rows of a view follow from a month.
@@ -230,12 +233,23 @@ impl Derivation {
         };
         let form = if plan.is_footfall() {
             RowForm::Footfall
+        } else if view == View::Present && !plan.names(Dimension::Day) {
+            RowForm::AverageDay
         } else if plan.sums(Measure::Kilometres) {
             RowForm::Kilometres
         } else {
             RowForm::Usual
         };
         Self { view, form, zones }
+    }
+
+    /// Those that most questions use.
+    pub fn of_stays_and_trips() -> [Self; 2] {
+        [View::Stay, View::Trip].map(|view| Self {
+            view,
+            form: RowForm::Usual,
+            zones: Zones::default(),
+        })
     }
 
     /// Whether its rows are worth keeping: they are few, each has a day, and they are the same for everybody who asks.
@@ -392,7 +406,17 @@ impl Lived<'_> {
         let Month { timeline, tally, habits, stays, middles, .. } = &mut *self.month;
         let life = rows::Life { pieces: &timeline.pieces, anchors, ground };
         match of.view {
-            View::Present => life.snapshots(habits, rows),
+            View::Present => {
+                let first = rows.len();
+                life.snapshots(habits, rows);
+                if of.form == RowForm::AverageDay {
+                    present::impute_silent_hours(
+                        &mut rows[first..],
+                        &timeline.seen_hours(ground),
+                        self.person.token,
+                    );
+                }
+            }
             View::Migration => {
                 let earlier = earlier.iter().copied().map(EarlierHome::unpack);
                 rows.extend(migration::row(migration::home(&anchors, ground), earlier, ground));

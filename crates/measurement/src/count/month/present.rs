@@ -2,10 +2,64 @@
 //!
 //! Guarantee: there is at most one row an hour, whichever days are read. Proof: ../tally.md. Source: products §10.
 
+use std::ops::RangeInclusive;
+
 use publication::dimension::Dimension;
+use reference::coin;
 
 use super::Piece;
 use super::rows::{Habit, Life, row_of};
+use crate::count::derived_row::{DerivedRow, time};
+use crate::count::layout::part;
+
+/// The hours at which a silence says nothing about where somebody is. At night, a silent phone is mostly at home.
+const ACTIVE_HOURS: RangeInclusive<usize> = 9..=22;
+
+/// For each day of the month, a bit for each full hour near which the phone was seen.
+pub type SeenHours = [u32; 32];
+
+/// For an average day, moves the row of each silent hour to where the person was seen at that hour on a day of the same kind.
+///
+/// A silent phone would stay where it was last seen, mostly at home, and half of every crowd would be missing. Take somebody
+/// who is seen near 20:00 on 4 of 20 weekdays: three times at home and once at a stadium. The 16 silent days repeat these
+/// four in turn, which gives 15 evenings at home and 5 at the stadium. That makes up for the four of five such fans whose
+/// phones were silent at the match. Nobody is moved to a place and hour at which they had no row.
+pub fn impute_silent_hours(rows: &mut [u64], seen_hours: &SeenHours, token: u32) {
+    /// The rows of the days on which a person was seen at one hour, for one kind of day.
+    #[derive(Clone, Copy, Default)]
+    struct Donors {
+        positions: [u16; 32],
+        count: usize,
+        given: usize,
+    }
+    let is_seen = |row: u64| {
+        let (day, hour) = time(row);
+        seen_hours[day] >> hour & 1 == 1
+    };
+    let group = |row: u64| {
+        let hour = part(row, Dimension::Hour);
+        ACTIVE_HOURS.contains(&hour).then(|| 2 * hour + part(row, Dimension::DayType))
+    };
+    let mut groups = [Donors::default(); 48];
+    for (position, &row) in (0..).zip(&*rows).filter(|(_, row)| is_seen(**row)) {
+        let Some(donors) = group(row).map(|group| &mut groups[group]) else { continue };
+        donors.positions[donors.count] = position;
+        donors.count += 1;
+    }
+    // The turn begins at random, so that early days weigh no more than late ones.
+    let first = usize::try_from(coin(token, 1 << 28) % (1 << 30)).unwrap_or_default();
+    for position in 0..rows.len() {
+        let row = rows[position];
+        let donors = group(row).map(|group| &mut groups[group]);
+        let Some(donors) = donors.filter(|donors| donors.count > 0 && !is_seen(row)) else {
+            continue;
+        };
+        let donor = rows[usize::from(donors.positions[(first + donors.given) % donors.count])];
+        donors.given += 1;
+        let day = u16::try_from(part(row, Dimension::Day)).unwrap_or_default();
+        rows[position] = DerivedRow::unpack(donor).with(Dimension::Day, day).pack();
+    }
+}
 
 impl Life<'_> {
     /// Appends the packed rows of each day.

@@ -588,3 +588,30 @@ fn a_day_of_an_earlier_format_has_spells_estimated_from_its_segments() {
     }
     assert!(!seen(&day).lacks_spells && (seen(&day).spells - 7.0).abs() < 0.01);
 }
+
+#[test]
+fn silent_hours_of_an_average_day_follow_the_days_that_were_seen() {
+    let ground = ground(5..11);
+    let deriver =
+        Derivation { view: View::Present, form: RowForm::AverageDay, zones: Zones::default() }
+            .on(&ground);
+    let (silent, at_match) =
+        ("0:00-18:00@0 23:00-24:00@0", "0:00-18:00@0 19:30-20:30@6 23:00-24:00@0");
+    // Monday to Saturday; Friday is spent abroad.
+    let days = [AT_HOME, silent, at_match, silent, "*0:00-24:00@208", silent].map(segments);
+    let person = Person { token: 7, gender: 0, age_band: 0, sector: sector(0).into(), unseen: 0 };
+    let mut rows = Vec::new();
+    Month::new(ground).of(person, &days.each_ref().map(Vec::as_slice)).append(
+        &deriver,
+        &[],
+        &mut rows,
+    );
+    let days_at = |hour: usize, mast: u16| {
+        rows.iter()
+            .filter(|it| {
+                part(**it, D::Hour) == hour && part(**it, D::PresentIn) == usize::from(sector(mast))
+            })
+            .count()
+    };
+    assert_eq!([days_at(20, 6), days_at(20, 0), days_at(12, 0)], [2, 3, 5]);
+}

@@ -8,6 +8,7 @@ use std::ops::Range;
 use super::anchors::{Anchors, Hours, WORKING_HOURS};
 use super::clock::Clock;
 use super::places::Places;
+use super::present::SeenHours;
 use super::visits::{Inference, Visit};
 use super::ways::Ways;
 use super::{Days, Ground, Piece, Sighting, Spot, spells};
@@ -83,6 +84,18 @@ impl Timeline {
         }
         pieces.sort_by_key(|it| (it.day.number, it.start));
         (anchors, Seen { spells: seen.spells / f64::from(seen.days.max(1)), ..seen })
+    }
+
+    /// The full hours within an hour of a sighting of the last person. By day no segment has a gap of over two hours, so
+    /// these are the hours within an hour of an event, wherever the phone was.
+    pub fn seen_hours(&self, ground: &Ground) -> SeenHours {
+        let mut seen = SeenHours::default();
+        for sighting in &self.sightings {
+            let (first, last) =
+                (self.clock.hour(sighting.start), self.clock.hour(sighting.end - 1) + 1);
+            seen[usize::from(ground.days[sighting.day].number)] |= (2 << last) - (1 << first);
+        }
+        seen
     }
 
     /// Replaces the sightings; returns the spells of all days together.
