@@ -106,7 +106,7 @@ pub fn purge(instance: &Instance, on: Today, mode: Mode) -> Result<Purged> {
         }
         record.activity.retain(|it| record.presence.days.contains_key(it));
         record.months_linked.take_if(|_| are_stays_over || !are_linked);
-        if let Some(rows) = compact((&vault, &batch), &name, &mut record)? {
+        if let Some(rows) = compact((&vault, &batch), &name, period, &mut record)? {
             purged.rows.insert(period.to_string(), rows);
         }
         manifest.periods.insert(period.to_string(), record);
@@ -145,7 +145,7 @@ pub(crate) fn remove_excluded(instance: &Instance) -> Result<()> {
     let mut manifest = vault.manifest().clone();
     for period in vault.periods()? {
         let mut record = vault.record(period);
-        compact((&vault, &batch), &name, &mut record)?;
+        compact((&vault, &batch), &name, period, &mut record)?;
         manifest.periods.insert(period.to_string(), record);
     }
     batch.commit(&manifest)?;
@@ -157,13 +157,15 @@ pub(crate) fn remove_excluded(instance: &Instance) -> Result<()> {
 fn compact(
     (vault, batch): (&Vault, &Batch),
     name: &str,
+    period: publication::Period,
     record: &mut PeriodRecord,
 ) -> Result<Option<u64>> {
     let excluded = record.excluded.clone().filter(|it| record.compacted.as_ref() != Some(it));
     let Some(excluded) = excluded else { return Ok(None) };
     let gone = vault.table(&excluded)?.persons()?;
-    let mut compaction = Compaction::new(vault, batch, gone, name.to_owned(), None);
+    let mut compaction = Compaction::new(vault, batch, gone.clone(), name.to_owned(), None);
     compaction.run(record, person_of)?;
+    vault::shelf::carry_over(vault, batch, period, record, &gone);
     Ok(Some(compaction.rows))
 }
 

@@ -238,10 +238,37 @@ pub fn count_with(
             return Ok(sealed);
         }
     }
-    let days = u64::try_from(snapshot.stays.days.len()).unwrap_or_default();
-    let bytes = recall::BYTES_MAX * days * u64::from(snapshot.persons);
-    let has_room = recalling.is_some() && shelf.make_room(bytes).unwrap_or(false);
+    let has_room = recalling.is_some() && make_room(shelf, snapshot, 1);
     count(&Settings::of([(plan, counting)], snapshot)?, has_room.then_some(Use::Write(shelf)))
+}
+
+/// Puts a month's stays and trips on the `shelf` ahead of its first question, unless they are there or the disk is short.
+///
+/// # Errors
+/// As [`count_with`].
+#[doc(hidden)]
+pub fn prepare(
+    shelf: &Shelf,
+    snapshot: &Snapshot,
+    threads: usize,
+    check: &dyn Fn(&[&Path]) -> Result<()>,
+) -> Result<()> {
+    let settings = Settings::deriving(snapshot)?;
+    let is_there = |range: &Range<u32>| recall::is_complete(shelf, &settings, range);
+    if ranges(snapshot.persons, threads).iter().all(is_there)
+        || !make_room(shelf, snapshot, settings.derived.len())
+    {
+        return Ok(());
+    }
+    check(&settings.sources.paths.iter().map(PathBuf::as_path).collect::<Vec<_>>())?;
+    let effort = Effort::of(threads, None);
+    pass((&settings, &[]), snapshot, (&effort, Instant::now()), Some(Use::Write(shelf))).map(drop)
+}
+
+/// Whether the disk holds so many derived lists of a month.
+fn make_room(shelf: &Shelf, snapshot: &Snapshot, lists: usize) -> bool {
+    let tables = u64::try_from(lists * snapshot.stays.days.len()).unwrap_or_default();
+    shelf.make_room(recall::BYTES_MAX * tables * u64::from(snapshot.persons)).unwrap_or(false)
 }
 
 /// Counts each range of people on a thread of its own, and adds them up.

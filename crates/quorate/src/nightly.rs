@@ -2,7 +2,7 @@
 //!
 //! (1) Take the lock. (2) Finish what a killed release left. (3) Load new deliveries, which seals their days and writes
 //! their reports; apply corrections. Stop if the clock may be wrong. (4) Propose or run the releases that are due, and record the root of receipts. (5) Update the copy in PostgreSQL. (6) Purge, and
-//! rotate the keys. (7) Record the outcome.
+//! rotate the keys. (7) Derive stays and trips for the morning's questions. (8) Record the outcome.
 //!
 //! Guarantee: each step finds its work in the vault, the ledger and the keys, and is atomic, so a run that is killed
 //! anywhere is continued by the next. A step that fails does not stop the later ones: retention does not depend on a
@@ -139,6 +139,7 @@ impl<'own> Night<'own> {
         self.purge(today);
         let mut status = None;
         if let (Mode::Act, Ok(run)) = (self.mode, &run) {
+            self.step("questions", |_| run.prepare_questions().map(|()| None));
             self.step("status", |night| {
                 status = Some(Status::with(run, &night.journal)?);
                 Ok(None)

@@ -23,6 +23,42 @@ use super::{Outcome, Run, zones};
 use planning::partner::Partner;
 
 impl Run<'_> {
+    /// Derives the newest month's stays and trips, so that its first question is as quick as the second. Nothing is counted.
+    ///
+    /// # Errors
+    /// A fault when the vault or the ledger cannot be read.
+    #[doc(hidden)]
+    pub fn prepare_questions(&self) -> Result<()> {
+        let newest = |vault: &Vault| {
+            Ok::<_, Error>(
+                vault
+                    .periods()?
+                    .into_iter()
+                    .rfind(|month| !vault.record(*month).stay.days.is_empty()),
+            )
+        };
+        // A cluster's workers read their own copies.
+        let is_of_use =
+            self.policy.reserve.rho != Budget::ZERO.rho && self.instance.config.cluster.is_none();
+        if !is_of_use || newest(&Vault::open(self.instance)?)?.is_none() {
+            return Ok(());
+        }
+        // Questions write the same tables under this lock.
+        let _ledger = vault::books::hold_ledger(self.instance, self.waiting)?;
+        let (_reading, vault) = self.vault()?;
+        let Some(period) = newest(&vault)? else { return Ok(()) };
+        let Some(shelf) = vault::shelf::Shelf::of(&vault, period, self.code_hash)? else {
+            return Ok(());
+        };
+        let check = |tables: &[&std::path::Path]| vault.check_whole(period, tables);
+        measurement::count::prepare(
+            &shelf,
+            &vault.snapshot(period)?,
+            self.instance.config.threads,
+            &check,
+        )
+    }
+
     /// Answers a question of `partner` out of the reserve; what was asked before is returned as it is, at no cost. One
     /// whose count stopped twice is answered too: its manifest says `unanswered`.
     ///

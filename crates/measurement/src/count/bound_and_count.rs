@@ -244,8 +244,10 @@ pub fn count(
         } else if let Some((month, derivers)) = &mut stays {
             derive((block, month), derivers, &mut derived, &mut counters);
         }
-        if let Some(Recall::Writing(kept)) = &mut recall {
-            kept.write(block, &derived.lists[0], &derived.unseen);
+        if let Some(Recall::Writing(writers)) = &mut recall {
+            for (writer, list) in writers.iter_mut().zip(&derived.lists) {
+                writer.write(block, list, &derived.unseen);
+            }
         }
         for counter in &mut counters {
             counter.add(block, &derived);
@@ -254,8 +256,8 @@ pub fn count(
         counters.truncate(go_on(block.people.len(), fit)?);
         Ok(())
     })?;
-    if let Some(Recall::Writing(kept)) = recall {
-        kept.finish();
+    if let Some(Recall::Writing(writers)) = recall {
+        writers.into_iter().for_each(super::recall::Writer::finish);
     }
     Ok(counters.into_iter().map(Counter::into_counters).collect())
 }

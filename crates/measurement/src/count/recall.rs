@@ -33,11 +33,24 @@ pub enum Use<'own> {
     Write(&'own Shelf),
 }
 
-/// The table of each loaded day for a range, with the day's position in the period.
-fn tables(shelf: &Shelf, settings: &Settings, range: &Range<u32>) -> Result<Vec<(usize, Table)>> {
+/// The table of each loaded day for a derived list and a range, with the day's position in the period.
+fn tables(
+    shelf: &Shelf,
+    settings: &Settings,
+    list: usize,
+    range: &Range<u32>,
+) -> Result<Vec<(usize, Table)>> {
     let days = settings.ground.iter().flat_map(|it| it.days());
-    let derivation = settings.derived.first().map(|it| &it.0);
+    let derivation = settings.derived.get(list).map(|it| &it.0);
     days.map(|it| Ok((it.0, shelf.table(&(derivation, it, range))?))).collect()
+}
+
+/// Whether every table of a range is finished.
+pub fn is_complete(shelf: &Shelf, settings: &Settings, range: &Range<u32>) -> bool {
+    (0..settings.derived.len()).all(|list| {
+        tables(shelf, settings, list, range)
+            .is_ok_and(|days| days.iter().all(|(_, table)| VaultFile::open(table.into()).is_ok()))
+    })
 }
 
 impl Use<'_> {
@@ -47,7 +60,7 @@ impl Use<'_> {
     /// A fault when one is missing, or was not finished.
     pub fn open(self, settings: &Settings, range: &Range<u32>) -> Result<Vec<VaultFile>> {
         let Self::Read(shelf, asked) = self else { return Ok(Vec::new()) };
-        let mut days = tables(shelf, settings, range)?;
+        let mut days = tables(shelf, settings, 0, range)?;
         days.retain(|it| Term::cell(asked, |_| it.0).is_some());
         days.iter().map(|it| VaultFile::open((&it.1).into())).collect()
     }
@@ -67,15 +80,20 @@ impl Use<'_> {
             return Ok(Recall::Reading(Reader { days, rows: Vec::new() }));
         };
         let begin = |(day, table): (usize, Table)| Some((day, shelf.write(&table, &COLUMNS).ok()?));
-        let days = tables(shelf, settings, range)?.into_iter().filter_map(begin).collect();
-        Ok(Recall::Writing(Writer(days)))
+        let writer = |list| {
+            Ok(Writer(
+                tables(shelf, settings, list, range)?.into_iter().filter_map(begin).collect(),
+            ))
+        };
+        (0..settings.derived.len()).map(writer).collect::<Result<_>>().map(Recall::Writing)
     }
 }
 
 /// The tables of one range.
 pub enum Recall<'file> {
     Reading(Reader<'file>),
-    Writing(Writer),
+    /// One for each derived list.
+    Writing(Vec<Writer>),
 }
 
 pub struct Reader<'file> {

@@ -102,6 +102,22 @@ impl Settings {
         Self { is_recalled: true, ..Self::default() }.with([plan], snapshot)
     }
 
+    /// Those of a pass that derives stays and trips, and counts nothing.
+    ///
+    /// # Errors
+    /// `F10` when the masts cannot be read.
+    pub fn deriving(snapshot: &Snapshot) -> Result<Self> {
+        let mut sources = Sources::default();
+        sources.add(&inputs::of_stays(snapshot, false), &super::withheld::WithheldTables::new());
+        let derived = Derivation::of_stays_and_trips().map(|derivation| (derivation, None)).into();
+        Ok(Self {
+            sources,
+            derived,
+            ground: Some(Arc::new(Ground::of(snapshot)?)),
+            ..Self::default()
+        })
+    }
+
     fn with<'plan>(
         mut self,
         plans: impl IntoIterator<Item = (&'plan PrivatePlan, Counting)>,

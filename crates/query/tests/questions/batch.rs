@@ -191,7 +191,7 @@ fn derived_stays_count_as_the_month_does_and_damaged_ones_are_derived_again() {
 }
 
 #[test]
-fn derived_stays_are_encrypted_follow_objections_and_go_with_an_erasure() {
+fn derived_stays_are_encrypted_follow_objections_and_lose_only_the_erased() {
     let mut operator = Operator::copy(&super::inference::SILENT.0.instance);
     operator.policy.questions.rho = "0.04".parse().unwrap();
     let people = |day: &str| -> i64 {
@@ -200,16 +200,32 @@ fn derived_stays_are_encrypted_follow_objections_and_go_with_an_erasure() {
         let answer = operator.in_session(|it| it.answer(&it.decide(&sql).unwrap()).unwrap());
         super::wire::rows(&answer.rows[0])[0][0].parse().unwrap()
     };
-    assert!((1_450..1_550).contains(&people("06")));
-    let before = shelved(&operator);
+    operator.run().prepare_questions().unwrap();
+    let written = || -> Vec<_> {
+        shelved(&operator).into_iter().map(|it| (fs::read(&it).unwrap(), it)).collect()
+    };
+    let prepared = written();
+    assert!(prepared.len() == 10 && prepared.iter().all(|(bytes, _)| bytes.starts_with(b"QENC1")));
     assert!(
-        before.len() == 5 && before.iter().all(|it| fs::read(it).unwrap().starts_with(b"QENC1"))
+        shelved(&operator).iter().all(|it| vault::keys::Kept::of(it) == vault::keys::Kept::Stays)
     );
-    assert!(before.iter().all(|it| vault::keys::Kept::of(it) == vault::keys::Kept::Stays));
+    assert!((1_450..1_550).contains(&people("06")));
     let ids: Vec<String> = (0..500).map(|it| format!("silent-{it:06}")).collect();
     leave_out(&operator.instance, &ids.join("\n"), Request::Object, &SystemClock).unwrap();
     assert!((950..1_050).contains(&people("07")));
-    assert!(shelved(&operator).len() == 5 && before.iter().all(|it| !it.exists()));
+    operator.run().prepare_questions().unwrap();
+    assert!(written() == prepared, "nothing was derived again");
+
     leave_out(&operator.instance, "silent-000777", Request::Erase, &SystemClock).unwrap();
-    assert_eq!(shelved(&operator), Vec::<PathBuf>::new());
+    let (copied, vault) = (written(), Vault::open(&operator.instance).unwrap());
+    assert!(copied.len() == 10 && prepared.iter().all(|(_, file)| !file.exists()));
+    let (gone, keys) =
+        (vault.snapshot(october()).unwrap().excluded, vault.stay_key(october()).unwrap().unwrap());
+    assert_eq!(gone.len(), 501);
+    for file in shelved(&operator) {
+        let persons = vault::table::Table::new(file, keys.clone()).persons().unwrap();
+        assert!(!persons.is_empty() && persons.iter().all(|it| gone.binary_search(it).is_err()));
+    }
+    assert!((950..1_050).contains(&people("08")));
+    assert!(written() == copied, "nothing was derived again");
 }

@@ -9,7 +9,7 @@ use super::{Mode, Night};
 /// What a step did, would do, waits for, or failed at.
 #[derive(Clone, Debug, Serialize)]
 pub struct Step {
-    /// `resume`, `clock`, `load`, `opt-out`, `correction`, `calendar`, `release`, `receipts`, `mirror`, `purge`, `keys` or `status`.
+    /// `resume`, `clock`, `load`, `opt-out`, `correction`, `calendar`, `release`, `receipts`, `mirror`, `purge`, `keys`, `questions` or `status`.
     #[expect(clippy::struct_field_names, reason = "the key in JSON")]
     pub step: &'static str,
     /// `done`, `planned`, `waiting` or `failed`.

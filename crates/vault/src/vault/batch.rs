@@ -97,9 +97,14 @@ pub fn sweep(instance: &Instance, manifest: &Manifest, when: WhileRead) -> Resul
     }
     let own = std::iter::once(vault.join("manifest.json"));
     let named: BTreeSet<PathBuf> = manifest.files().map(|it| vault.join(it)).chain(own).collect();
+    let derived = super::shelf::current_prefixes(manifest);
+    let is_derived = |file: &Path| {
+        let name = file.strip_prefix(vault).unwrap_or(file).to_string_lossy();
+        derived.iter().any(|prefix| name.starts_with(prefix))
+    };
     let left = || -> Result<Vec<PathBuf>> {
         let all = files_below(vault).map_err(|cause| io_error("list", vault, &cause))?;
-        Ok(all.into_iter().filter(|it| !named.contains(it)).collect())
+        Ok(all.into_iter().filter(|it| !named.contains(it) && !is_derived(it)).collect())
     };
     if left()?.is_empty() {
         return Ok(());

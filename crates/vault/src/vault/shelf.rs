@@ -1,21 +1,25 @@
-//! Where counts keep rows that they derived from stays: `<period>/derived/stay/<state>-<name>.parquet.enc`.
+//! Where counts keep rows that they derived from stays: `<period>/derived/stay/<state>-<program>-<name>.parquet.enc`.
 //!
 //! These tables are encrypted with the key of the stays, and so expire with them. The manifest does not name them, so no
-//! backup has them and every sweep removes them, as that of an erasure does. A name is authenticated with its table, and
-//! begins with a digest of the manifest and the program: a table is read only for the state that it was derived from.
+//! backup has them. A name is authenticated with its table, and begins with digests of the month's state and of the program:
+//! a table is read only for the state that it was derived from, and a sweep removes those of every other state.
 
 use std::fs;
 use std::path::PathBuf;
 
+use arrow::array::{BooleanArray, UInt32Array};
+use arrow::compute::filter_record_batch;
 use arrow::datatypes::DataType;
-use error::{Result, io_error};
-use publication::Period;
+use error::{Code, Error, Result, io_error};
+use publication::{Inference, Period};
 use serde::Serialize;
 
 use super::Vault;
+use super::batch::Batch;
 use super::cipher::SUFFIX;
+use super::manifest::{Manifest, PeriodRecord};
 use super::storage::encode;
-use super::table::{Table, TableWriter};
+use super::table::{self, Table, TableWriter};
 use crate::instance::free;
 use crate::keys::TableKeys;
 
@@ -33,14 +37,94 @@ fn digest(bytes: &[u8]) -> String {
     blake3::hash(bytes).to_hex()[..32].to_owned()
 }
 
+fn folder_of(period: &dyn std::fmt::Display) -> String {
+    format!("{period}/derived/stay")
+}
+
+/// A digest of all that a month's derived rows follow from. An objection leaves it as it is, since a count drops whoever
+/// is excluded after reading. The removal of their rows changes it.
+fn state_of(manifest: &Manifest, record: &PeriodRecord) -> String {
+    let record = PeriodRecord {
+        snapshot: String::new(),
+        named_state: None,
+        pseudonyms: Vec::new(),
+        excluded: None,
+        batches: Vec::new(),
+        ..record.clone()
+    };
+    digest(format!("{record:?} {:?} {:?}", manifest.geography, manifest.sensitive).as_bytes())
+}
+
+/// How the paths of the tables that a sweep keeps begin, relative to the vault.
+pub(super) fn current_prefixes(manifest: &Manifest) -> Vec<String> {
+    let months = manifest.periods.iter();
+    months
+        .map(|(period, record)| format!("{}/{}-", folder_of(period), state_of(manifest, record)))
+        .collect()
+}
+
+/// Stages a month's tables again without the people who are `gone` (ascending), for its record `after` their removal.
+/// Everybody's rows follow from their own stays alone, so the others' stay right. A table that cannot be copied is derived again.
+#[doc(hidden)]
+pub fn carry_over(
+    vault: &Vault,
+    batch: &Batch,
+    period: Period,
+    after: &PeriodRecord,
+    gone: &[u32],
+) {
+    let Some(keys) = vault.stay_key(period).ok().flatten().filter(|_| !after.stay.is_empty())
+    else {
+        return;
+    };
+    let folder = folder_of(&period);
+    let [old_state, new_state] =
+        [&vault.record(period), after].map(|record| state_of(&vault.manifest, record));
+    for entry in fs::read_dir(vault.folder.join(&folder)).into_iter().flatten().flatten() {
+        let name = entry.file_name();
+        let Some(rest) = name.to_str().and_then(|name| name.strip_prefix(&old_state)) else {
+            continue;
+        };
+        let Ok(staged) = batch.path(&format!("{folder}/{new_state}{rest}")) else { continue };
+        let old = Table::new(entry.path(), keys.clone());
+        let has_room =
+            entry.metadata().is_ok_and(|file| free(&vault.folder) > file.len() + LEFT_LEAST);
+        if has_room && copy_without(&old, staged.clone(), &keys, gone).is_err() {
+            drop(fs::remove_file(staged));
+        }
+    }
+}
+
+fn copy_without(old: &Table, path: PathBuf, keys: &TableKeys, gone: &[u32]) -> Result<()> {
+    let schema = table::schema(old)?;
+    let columns: Vec<_> = schema
+        .fields()
+        .iter()
+        .map(|field| (field.name().as_str(), field.data_type().clone()))
+        .collect();
+    let mut writer = TableWriter::with_key("", path, &columns, Some(keys))?;
+    table::read(old, |rows| {
+        let persons: &UInt32Array = table::column(rows, 0, old)?;
+        let stays =
+            BooleanArray::from_unary(persons, |person| gone.binary_search(&person).is_err());
+        let left = filter_record_batch(rows, &stays)
+            .map_err(|cause| Error::fault_from(Code::F03, cause))?;
+        writer.write(left.columns().to_vec())
+    })?;
+    writer.finish().map(drop)
+}
+
 impl Shelf {
     /// That of a month, for the program with this digest; none if the month has no key of stays.
     ///
     /// # Errors
     /// As [`Vault::stay_key`].
     pub fn of(vault: &Vault, period: Period, program: &str) -> Result<Option<Self>> {
-        let folder = vault.folder.join(format!("{period}/derived/stay"));
-        let state = digest(format!("{program} {:?}", vault.manifest).as_bytes());
+        let folder = vault.folder.join(folder_of(&period));
+        // Only a policy that asks for evidence has the program's digest computed, so its size stands in for it.
+        let size = std::env::current_exe().and_then(fs::metadata).map(|file| file.len()).ok();
+        let program = digest(format!("{program} {} {size:?}", Inference::METHOD).as_bytes());
+        let state = format!("{}-{program}", state_of(&vault.manifest, &vault.record(period)));
         Ok(vault.stay_key(period)?.map(|keys| Self { folder, state, keys }))
     }
 
