@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::path::Path;
+use std::sync::OnceLock;
 
 use privacy::{Accountant, Budget, Spending, Strata};
 
@@ -21,6 +22,15 @@ pub struct History {
     head: String,
     tree: Tree,
     books: Books,
+    /// Made when it is first needed, and dropped by every change.
+    index: OnceLock<ChargeIndex>,
+}
+
+#[derive(Debug)]
+struct ChargeIndex {
+    charges: Vec<Charged>,
+    /// The position of the first published charge of each plan.
+    published: BTreeMap<String, usize>,
 }
 
 /// What became of a charge.
@@ -63,15 +73,17 @@ impl History {
     }
 
     pub(crate) const fn of(entries: Vec<Entry>, head: String, tree: Tree, books: Books) -> Self {
-        Self { entries, head, tree, books }
+        Self { entries, head, tree, books, index: OnceLock::new() }
     }
 
     /// The running sums, for the next entry: they are entered first, then written, then pushed.
-    pub(crate) const fn books(&mut self) -> &mut Books {
+    pub(crate) fn books(&mut self) -> &mut Books {
+        self.index.take();
         &mut self.books
     }
 
     pub(crate) fn push(&mut self, entry: Entry, head: String, json: &[u8]) {
+        self.index.take();
         self.entries.push(entry);
         self.head = head;
         self.tree.push(json);
@@ -108,6 +120,40 @@ impl History {
     /// Every charge, oldest first.
     #[must_use]
     pub fn charges(&self) -> Vec<Charged> {
+        self.charged().to_vec()
+    }
+
+    /// The same without a copy.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn charged(&self) -> &[Charged] {
+        &self.index().charges
+    }
+
+    /// What was first published under the digest of a plan, and still stands.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn publication_of(&self, plan: &str) -> Option<&Publication> {
+        let index = self.index();
+        match &index.charges[*index.published.get(plan)?].state {
+            State::Published(publication) => Some(publication),
+            State::Held(_) | State::Abandoned => None,
+        }
+    }
+
+    fn index(&self) -> &ChargeIndex {
+        self.index.get_or_init(|| {
+            let (charges, mut published) = (self.find_charges(), BTreeMap::new());
+            for (position, charged) in charges.iter().enumerate() {
+                if matches!(charged.state, State::Published(_)) {
+                    published.entry(charged.charge.plan_hash.clone()).or_insert(position);
+                }
+            }
+            ChargeIndex { charges, published }
+        })
+    }
+
+    fn find_charges(&self) -> Vec<Charged> {
         let publications: BTreeMap<_, _> = self
             .entries
             .iter()

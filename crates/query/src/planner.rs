@@ -27,7 +27,7 @@ use vault::clock::Clock;
 use super::asking::Asking;
 use super::bins::Lists;
 use super::canonical::canonical;
-use super::catalog::{self, Database, FreeCatalog, catalog};
+use super::catalog::{self, Database, FreeCatalog};
 use super::explain::{self, Menu, Offer};
 use super::expression::Effort;
 use super::facts::Facts;
@@ -41,13 +41,13 @@ use super::numbers::as_postgresql;
 use super::parameters::parameter_types;
 use super::parts::Parts;
 use super::planned::Planned;
-use super::planning::{planned, session_state, shared_runtime};
+use super::planning::{planned, shared_runtime};
 use super::price::{Priced, price};
 use super::question::{Question, check_loaded};
 use super::refusal::{refuse, uncarry};
 use super::released::{FreeTable, Released, product_of};
 use super::rule::{size, unknown};
-use super::snapshot_cache::QueryContext;
+use super::snapshot_cache::{CallerCatalog, QueryContext};
 use super::split::{slot, split};
 use super::statement::{Parsed, parse};
 use super::tables::fixed_rows;
@@ -75,7 +75,7 @@ pub struct Planner<'run> {
     pub(super) clock: Option<(&'run dyn Clock, &'run TimeZone)>,
     pub(super) released: Arc<Released>,
     context: Arc<QueryContext>,
-    pub(super) state: SessionState,
+    pub(super) state: Arc<SessionState>,
     runtime: &'static tokio::runtime::Runtime,
 }
 
@@ -100,20 +100,16 @@ pub struct Decision {
 }
 
 impl<'run> Planner<'run> {
-    /// A planner over `database`, for the months of `context`.
+    /// A planner over `database`, as one caller sees it.
     ///
     /// # Errors
     /// A fault when there are no threads to plan with.
     pub(super) fn new(
         policy: &'run Policy,
-        context: &Arc<QueryContext>,
-        (database, released): (Database, &Arc<Released>),
+        database: Database,
+        CallerCatalog { context, released, state }: CallerCatalog,
         period: Option<Period>,
     ) -> Result<Self> {
-        let known = catalog(database, &context.lists, released);
-        let state =
-            known.and_then(|it| session_state(database, it)).map_err(|cause| uncarry(&cause))?;
-        let (context, released) = (Arc::clone(context), Arc::clone(released));
         let intervals = true;
         Ok(Self {
             policy,
@@ -517,6 +513,17 @@ impl<'run> Planner<'run> {
 }
 
 impl Decision {
+    /// How many rows of stored answers it holds in memory.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn stored_rows(&self) -> usize {
+        self.questions
+            .iter()
+            .filter_map(|planned| planned.stands.get())
+            .map(|(answer, _)| answer.sheet.rows.len())
+            .sum()
+    }
+
     /// The plans of its questions, at their full price.
     pub fn plans(&self) -> impl Iterator<Item = &planning::plan::PrivatePlan> {
         self.questions.iter().map(|it| &it.priced.plan)

@@ -39,7 +39,7 @@ use super::paid::Paid;
 use super::planned::Planned;
 use super::planner::{Decision, Planner};
 use super::price::{Priced, Readings};
-use super::released::{Current, Released, Slice};
+use super::released::{Current, Slice};
 use super::snapshot_cache::{QueryContext, SnapshotCache};
 use super::statement::{Parsed, parse};
 use super::subtraction::{HIDDEN_PARTS, SubtractionGuard};
@@ -112,13 +112,9 @@ impl<'run> QuerySession<'run> {
         (database, period): (Database, Option<Period>),
         partner: Partner,
     ) -> Result<Self> {
-        let readable = run.readable_products(&partner);
-        let released =
-            Released::of(run, &*run.history()?, &partner, (&cache.tables, &context.lists.places));
-        let released = released.closed_to(|product| readable.contains(&product));
-        let released = (database, &Arc::new(released));
-        let context = context.seen_by(&partner);
-        let mut planner = Planner::new(run.policy, &context, released, period)?;
+        let catalog = cache.catalog(run, context, database, &partner)?;
+        let context = Arc::clone(&catalog.context);
+        let mut planner = Planner::new(run.policy, database, catalog, period)?;
         planner.clock = Some((run.clock, &run.instance.config.timezone));
         Ok(Self { run, context, partner, fresh: false, weighted: false, ranges: false, planner })
     }
@@ -378,8 +374,17 @@ impl<'run> QuerySession<'run> {
     /// # Errors
     /// `L…` in that case; `Q16` for a default question that is expected to publish nothing; a fault when the ledger cannot be read.
     pub fn affords(&self, decisions: &[Decision]) -> Result<()> {
+        self.affords_all(decisions.iter())
+    }
+
+    /// The same of decisions that are kept elsewhere.
+    ///
+    /// # Errors
+    /// As [`Self::affords`].
+    #[doc(hidden)]
+    pub fn affords_all<'own>(&self, decisions: impl Iterator<Item = &'own Decision>) -> Result<()> {
         let mut months = BTreeMap::<Period, Vec<(Budget, Option<&Strata>)>>::new();
-        for decision in decisions.iter().filter(|it| !it.explain) {
+        for decision in decisions.filter(|it| !it.explain) {
             self.check_worth_paying(decision)?;
             for (Planned { priced, .. }, due) in
                 self.dues(decision)?.into_iter().filter(|it| it.1 != Budget::ZERO)

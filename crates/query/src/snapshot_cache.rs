@@ -6,6 +6,7 @@
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
 
+use datafusion::execution::SessionState;
 use engine::run::{Partner, Run};
 use planning::policy::Policy;
 use publication::Period;
@@ -13,7 +14,10 @@ use reference::SiteList;
 use vault::{Snapshot, Vault};
 
 use super::bins::Lists;
-use super::released::Tables;
+use super::catalog::{Database, catalog};
+use super::planning::session_state;
+use super::refusal::uncarry;
+use super::released::{Released, Tables};
 use crate::error::Result;
 
 /// The snapshots and released tables that earlier statements have read.
@@ -22,6 +26,43 @@ pub struct SnapshotCache {
     /// The last state of the vault, and what it holds.
     context: Mutex<Option<(Vault, Arc<QueryContext>)>>,
     pub(super) tables: Arc<Tables>,
+    /// What the last callers saw, the newest last.
+    catalogs: Mutex<Vec<(Viewpoint, CallerCatalog)>>,
+}
+
+/// So many callers keep their catalogs.
+const CATALOGS_MAX: usize = 64;
+
+/// All that decides which tables and names a caller sees.
+#[derive(Debug)]
+struct Viewpoint {
+    context: Arc<QueryContext>,
+    ledger_head: String,
+    database: Database,
+    partner: Partner,
+    readable_products: Vec<&'static str>,
+}
+
+/// The tables and names that one caller sees.
+#[derive(Clone, Debug)]
+pub(super) struct CallerCatalog {
+    pub context: Arc<QueryContext>,
+    pub released: Arc<Released>,
+    pub state: Arc<SessionState>,
+}
+
+impl CallerCatalog {
+    /// # Errors
+    /// A fault when the tables cannot be registered.
+    pub fn new(
+        database: Database,
+        context: Arc<QueryContext>,
+        released: Arc<Released>,
+    ) -> Result<Self> {
+        let state = catalog(database, &context.lists, &released)
+            .and_then(|tables| session_state(database, tables));
+        Ok(Self { context, released, state: Arc::new(state.map_err(|cause| uncarry(&cause))?) })
+    }
 }
 
 /// The sealed months, and the public lists that go with them.
@@ -81,11 +122,51 @@ impl QueryContext {
 }
 
 impl SnapshotCache {
+    /// The catalog of a caller as agreement and ledger are now; it is made again only if they or the vault have changed.
+    pub(super) fn catalog(
+        &self,
+        run: &Run<'_>,
+        context: &Arc<QueryContext>,
+        database: Database,
+        partner: &Partner,
+    ) -> Result<CallerCatalog> {
+        let readable_products = run.readable_products(partner);
+        let history = run.history()?;
+        let mut known = self.catalogs.lock().unwrap_or_else(PoisonError::into_inner);
+        known.retain(|(seen, _)| {
+            Arc::ptr_eq(&seen.context, context) && seen.ledger_head == history.head()
+        });
+        let is_own = |seen: &Viewpoint| {
+            seen.database == database
+                && seen.partner == *partner
+                && seen.readable_products == readable_products
+        };
+        if let Some((_, catalog)) = known.iter().find(|(seen, _)| is_own(seen)) {
+            return Ok(catalog.clone());
+        }
+        let released = Released::of(run, &history, partner, (&self.tables, &context.lists.places));
+        let released = released.closed_to(|product| readable_products.contains(&product));
+        let catalog = CallerCatalog::new(database, context.seen_by(partner), Arc::new(released))?;
+        if known.len() == CATALOGS_MAX {
+            known.remove(0);
+        }
+        let viewpoint = Viewpoint {
+            context: Arc::clone(context),
+            ledger_head: history.head().to_owned(),
+            database,
+            partner: partner.clone(),
+            readable_products,
+        };
+        known.push((viewpoint, catalog.clone()));
+        Ok(catalog)
+    }
+
     /// What the vault holds now.
     ///
     /// # Errors
     /// A fault when the vault cannot be read.
-    pub(super) fn context(&self, run: &Run<'_>) -> Result<Arc<QueryContext>> {
+    #[doc(hidden)]
+    pub fn context(&self, run: &Run<'_>) -> Result<Arc<QueryContext>> {
         let vault = Vault::open(run.instance)?;
         let mut kept = self.context.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some((state, context)) = kept.as_ref()

@@ -83,6 +83,13 @@ impl Text {
     }
 
     /// The text as it was written.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn sql(&self) -> &str {
+        &self.sql
+    }
+
+    /// The same, owned.
     #[must_use]
     pub fn into_sql(self) -> String {
         self.sql

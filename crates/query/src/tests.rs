@@ -34,7 +34,9 @@ fn planner<'run>(policy: &'run Policy, months: &[&str]) -> Planner<'run> {
     let held: Vec<Period> = months.iter().map(|it| it.parse().unwrap()).collect();
     let context = Arc::new(QueryContext::of(policy, held.into_iter().map(snapshot).collect()));
     let released = Arc::new(Released::none());
-    Planner::new(policy, &context, (Database::Protected, &released), None).unwrap()
+    let catalog =
+        crate::snapshot_cache::CallerCatalog::new(Database::Protected, context, released).unwrap();
+    Planner::new(policy, Database::Protected, catalog, None).unwrap()
 }
 
 /// A month without anybody.

@@ -12,6 +12,7 @@ mod desk;
 mod health;
 mod login;
 mod published;
+mod recent;
 pub mod rows;
 mod ticks;
 
@@ -26,8 +27,8 @@ use error::{Code, Error, Kind, Result};
 use planning::policy::Within;
 use privacy::Budget;
 use query::{
-    Answer, Database, Decision, Described, Free, Parsed, Paying, QuerySession, Released,
-    SnapshotCache, Text, check_text,
+    Answer, Database, Decision, Described, Free, Paying, QuerySession, Released, SnapshotCache,
+    Text, check_text,
 };
 use tokio::sync::Semaphore;
 use tracing::field::Empty;
@@ -35,6 +36,7 @@ use vault::requests::Desk;
 
 pub use self::answer::Told;
 pub use self::login::{Login, Reader, Refused};
+use self::recent::{Findings, RecentStatements};
 pub use self::ticks::pace;
 use crate::catalog::{FRESH, INTERVALS, RANGES, SETTINGS, Shown, Surroundings, WEIGHTED, WITHIN};
 use crate::limits::{Limits, Reading};
@@ -68,6 +70,7 @@ pub struct Service {
     /// The limits on concurrency and memory.
     pub limits: Limits,
     cache: SnapshotCache,
+    recent: RecentStatements,
     levels: OnceLock<reference::Levels>,
     ready: tokio::sync::Mutex<Option<Instant>>,
     /// Takes objections, once the program has provided it.
@@ -102,12 +105,22 @@ pub struct Asker {
     pub within: Option<Within>,
 }
 
-/// A statement that a worker has planned without failing, so the server may plan it too.
+/// A statement that the server may plan, and its caller.
 struct Checked {
     /// The caller, as the accounts describe it after the wait for the worker.
     asker: Asker,
-    partner: Partner,
-    parsed: Arc<Parsed>,
+    findings: Arc<Findings>,
+}
+
+impl Asker {
+    fn party(&self) -> Party {
+        Party {
+            role: self.user.role,
+            partner: self.user.partner.clone(),
+            purpose: self.purpose.clone(),
+            questions: self.questions,
+        }
+    }
 }
 
 /// What statements ask.
@@ -117,6 +130,13 @@ pub struct Asks {
     pub anybody: bool,
     /// Whether one computes with its answers, beyond selecting, sorting and comparing them.
     pub computes: bool,
+}
+
+impl Asks {
+    fn of(decisions: &[Arc<Decision>]) -> Self {
+        let questions = || decisions.iter().filter(|it| it.asks());
+        Self { anybody: questions().next().is_some(), computes: questions().any(|it| it.computes) }
+    }
 }
 
 /// The default session values of a protocol.
@@ -175,6 +195,7 @@ impl Service {
             logins: Arc::new(Semaphore::new(LOGINS)),
             limits: Limits::default(),
             cache: SnapshotCache::default(),
+            recent: RecentStatements::default(),
             ready: tokio::sync::Mutex::default(),
             desk: OnceLock::new(),
             levels: OnceLock::new(),
@@ -312,9 +333,17 @@ impl Service {
                 self.workers.ask(turn, &task, &mut |_| Ok(())).await?;
             return Ok((columns.ok_or_else(stopped)?, parameters));
         }
-        let Checked { asker, partner, parsed } = self.plan(asker, text).await?;
-        self.in_session(asker.database, partner, move |session| {
-            with_settings(session, &asker).columns(&parsed)
+        let may_have_parameters = text.sql().contains('$');
+        let Checked { asker, findings } = self.plan(asker, text).await?;
+        if !may_have_parameters && let Some(decision) = findings.free()? {
+            return Ok((decision.columns(), Vec::new()));
+        }
+        self.in_session(asker.database, findings.partner.clone(), move |session| {
+            let session = with_settings(session, &asker);
+            if may_have_parameters {
+                return session.columns(&findings.parsed);
+            }
+            Ok((findings.decide(&session)?.columns(), Vec::new()))
         })
         .await
     }
@@ -326,24 +355,25 @@ impl Service {
     pub async fn asks(&'static self, asker: &Asker, all: Vec<String>) -> Result<Asks> {
         let _turn = self.limits.turn(asker.user.name.as_str()).await;
         let mut asker = self.still(asker)?;
-        let mut parsed = Vec::new();
+        let mut statements = Vec::new();
         for sql in all {
             let text = self.read_text(&asker, sql).await?;
             let checked = self.plan(asker, text).await?;
             asker = checked.asker;
-            parsed.push(checked.parsed);
+            statements.push(checked.findings);
+        }
+        if let [only] = &statements[..]
+            && let Some(decision) = only.free()?
+        {
+            return Ok(Asks::of(&[decision]));
         }
         let partner = self.partner(&asker)?;
         self.in_session(asker.database, partner, move |session| {
             let session = with_settings(session, &asker);
-            let all = parsed
-                .iter()
-                .map(|it| session.decide_parsed(it))
-                .collect::<Result<Vec<Decision>>>()?;
-            session.affords(&all)?;
-            let asks = |it: &&Decision| it.asks();
-            let computes = all.iter().filter(asks).any(|it| it.computes);
-            Ok(Asks { anybody: all.iter().any(Decision::asks), computes })
+            let all =
+                statements.iter().map(|it| it.decide(&session)).collect::<Result<Vec<_>>>()?;
+            session.affords_all(all.iter().map(Arc::as_ref))?;
+            Ok(Asks::of(&all))
         })
         .await
     }
@@ -400,6 +430,11 @@ impl Service {
     /// Plans a statement in an isolated worker before it is planned here. Then looks up the caller and the partner
     /// again, because it may have waited for a worker.
     async fn plan(&'static self, asker: Asker, text: Text) -> Result<Checked> {
+        let circumstances = self.circumstances(&asker, text.sql()).await?;
+        if let Some(findings) = circumstances.as_ref().and_then(|now| self.recent.find(now)) {
+            return Ok(Checked { asker, findings });
+        }
+        let sql = text.sql().to_owned();
         let drafts = self.in_session(asker.database, self.partner(&asker)?, move |session| {
             let parsed = Arc::new(text.parse()?);
             let drafts = session.planner.drafts_to_plan(&parsed)?;
@@ -420,8 +455,12 @@ impl Service {
             }
         }
         let asker = self.still(&asker)?;
-        let partner = self.partner(&asker)?;
-        Ok(Checked { asker, partner, parsed })
+        let circumstances = self.circumstances(&asker, &sql).await?;
+        let findings = Findings::new(self.partner(&asker)?, parsed);
+        if let Some(now) = circumstances {
+            self.recent.add(now, &findings);
+        }
+        Ok(Checked { asker, findings })
     }
 
     fn today(&self) -> jiff::civil::Date {
@@ -432,12 +471,11 @@ impl Service {
     async fn pay(
         &'static self,
         asker: Asker,
-        partner: Partner,
-        parsed: Arc<Parsed>,
+        findings: Arc<Findings>,
     ) -> (bool, Result<(Paying, query::Notices)>) {
-        let paid = self.in_session(asker.database, partner, move |session| {
+        let paid = self.in_session(asker.database, findings.partner.clone(), move |session| {
             let session = with_settings(session, &asker);
-            let decision = session.decide_parsed(&parsed)?;
+            let decision = findings.decide(&session)?;
             // Whatever the outcome is, it comes after counting.
             let counts = session.cost(&decision)?.due != Budget::ZERO;
             let mut notices = query::Notices::default();
@@ -452,17 +490,15 @@ impl Service {
     }
 
     /// Refuses a statement that would be charged and then fail for any answers; a worker does the dry run.
-    pub(super) async fn rehearsed(
-        &'static self,
-        asker: &Asker,
-        partner: &Partner,
-        parsed: &Arc<Parsed>,
-    ) -> Result<()> {
-        let (own, parsed) = (asker.clone(), Arc::clone(parsed));
-        let work = self.in_session(asker.database, partner.clone(), move |session| {
+    async fn rehearsed(&'static self, asker: &Asker, findings: &Arc<Findings>) -> Result<()> {
+        if findings.free()?.is_some() {
+            return Ok(());
+        }
+        let (own, findings) = (asker.clone(), Arc::clone(findings));
+        let work = self.in_session(asker.database, findings.partner.clone(), move |session| {
             let session = with_settings(session, &own);
-            let decision = session.decide_parsed(&parsed)?;
-            session.affords(std::slice::from_ref(&decision))?;
+            let decision = findings.decide(&session)?;
+            session.affords(std::slice::from_ref(&*decision))?;
             session.rehearsal(&decision)
         });
         if let Some(work) = work.await? {
@@ -490,13 +526,7 @@ impl Service {
 
     /// The partner that the ledger charges, with the restrictions that bind the caller.
     fn partner(&self, asker: &Asker) -> Result<Partner> {
-        let party = Party {
-            role: asker.user.role,
-            partner: asker.user.partner.clone(),
-            purpose: asker.purpose.clone(),
-            questions: asker.questions,
-        };
-        Partner::of(self.run.instance, self.run.policy, party).inspect_err(|cause| {
+        Partner::of(self.run.instance, self.run.policy, asker.party()).inspect_err(|cause| {
             if !cause.is_for_clients() {
                 // Partners learn only the code; the details are for the operator, who can fix the problem.
                 tracing::error!(code = cause.code().as_str(), what = %cause, "agreement");

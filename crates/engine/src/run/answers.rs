@@ -18,14 +18,18 @@ const MOST: usize = 20_000;
 pub struct Answers(Mutex<HashMap<String, Arc<Manifest>>>);
 
 impl Answers {
+    /// The manifest with this digest, if it was read before.
+    pub(super) fn remembered(&self, digest: &str) -> Option<Arc<Manifest>> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner).get(digest).cloned()
+    }
+
     /// The manifest of a published folder.
     ///
     /// # Errors
     /// `F21` where the folder is lost; a fault when it differs from what was published.
     pub(super) fn manifest(&self, (path, digest): &Folder) -> Result<Arc<Manifest>> {
         let held = || self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        let known = held().get(digest).cloned();
-        if let Some(known) = known {
+        if let Some(known) = self.remembered(digest) {
             return publish::finish(&Machine, path, digest).map(|()| known);
         }
         let manifest = Arc::new(publish::read_manifest(&Machine, path, digest)?);

@@ -32,9 +32,9 @@ impl PublishedIndex<'_> {
     /// # Errors
     /// A fault when it differs from what was published.
     pub fn answer(&self, plan: &PlanHash) -> Result<Option<Publication>> {
-        let plan = plan.to_string();
-        let own = self.folders(move |it| it.plan_hash == plan).next();
-        own.map(|(path, digest)| publish::read(self.disk, &path, &digest)).transpose()
+        let own = self.history.publication_of(&plan.to_string());
+        own.map(|it| publish::read(self.disk, &self.releases.join(&it.release), &it.manifest_hash))
+            .transpose()
     }
 
     /// The newest measurement that answers a plan, however often it was measured again.
@@ -92,7 +92,7 @@ impl PublishedIndex<'_> {
     pub fn of_other_days(&self, plan: &PrivatePlan) -> Result<Option<Days>> {
         let period = plan.period.to_string();
         let own = |it: &Charge| it.subject == plan.subject && it.period == period;
-        let charges = self.history.charges();
+        let charges = self.history.charged();
         let all = charges.iter().rev().map(|it| &it.charge).filter(|it| own(it));
         for charge in all.filter(|it| about(&it.snapshot) != about(&plan.snapshot)) {
             let then = PrivatePlan { snapshot: charge.snapshot.clone(), ..plan.clone() };
@@ -126,10 +126,12 @@ impl PublishedIndex<'_> {
     }
 
     fn folders(&self, wanted: impl Fn(&Charge) -> bool) -> impl DoubleEndedIterator<Item = Folder> {
-        let charges = self.history.charges().into_iter().filter(move |it| wanted(&it.charge));
+        let charges = self.history.charged().iter().filter(move |it| wanted(&it.charge));
         // Even if the folder is missing: the reader reports that, and nothing is drawn twice.
-        charges.filter_map(|it| match it.state {
-            State::Published(it) => Some((self.releases.join(it.release), it.manifest_hash)),
+        charges.filter_map(|it| match &it.state {
+            State::Published(it) => {
+                Some((self.releases.join(&it.release), it.manifest_hash.clone()))
+            }
             State::Held(_) | State::Abandoned => None,
         })
     }

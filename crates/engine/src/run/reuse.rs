@@ -3,7 +3,7 @@
 //! Every kind of reuse chooses among the answers that this module admits, and then compares its own tables and filters.
 //! Reads published answers and declared days alone. Source: privacy model §8 (order of answers).
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashSet};
 use std::sync::Arc;
 
 use error::Code;
@@ -60,7 +60,15 @@ impl Run<'_> {
 
     /// A lost folder blocks no other answer.
     fn manifests(&self, folders: impl Iterator<Item = Folder>) -> Result<Stored> {
-        let read = folders.map(|it| Ok((self.known.manifest(&it)?, it)));
+        // One listing tells which of thousands of folders are still there.
+        let listed = std::fs::read_dir(self.instance.answers_dir()).into_iter().flatten().flatten();
+        let present: HashSet<_> = listed.map(|entry| entry.file_name()).collect();
+        let read = folders.map(|folder| {
+            let (path, digest) = &folder;
+            let is_present = path.file_name().is_some_and(|name| present.contains(name));
+            let remembered = self.known.remembered(digest).filter(|_| is_present);
+            Ok((remembered.map_or_else(|| self.known.manifest(&folder), Ok)?, folder))
+        });
         read.filter(|it: &Result<_>| it.as_ref().err().is_none_or(|it| it.code() != Code::F21))
             .collect()
     }
@@ -90,10 +98,13 @@ fn has_the_rows(answer: &Manifest, loaded: &str, plan: &PrivatePlan) -> bool {
         let all = all.map(|at| format!("{}-{:02}", answer.period, at + 1));
         all.filter(|day| named.is_none_or(|it| it.bins.contains(day))).collect()
     };
+    let has_all_days = |filters: &[Filter]| filters.iter().all(|it| it.dimension != Dimension::Day);
     answer.question.as_ref().is_some_and(|it| {
+        let is_plainly_same =
+            loaded == plan.snapshot && has_all_days(&it.filters) && has_all_days(&plan.filters);
         it.view == plan.view
             && it.selection == *plan.selection()
-            && days(loaded, &it.filters) == days(&plan.snapshot, &plan.filters)
+            && (is_plainly_same || days(loaded, &it.filters) == days(&plan.snapshot, &plan.filters))
     })
 }
 

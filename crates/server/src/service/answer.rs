@@ -36,22 +36,22 @@ impl Service {
         turn: Turn,
     ) -> Result<Told> {
         let begun = Instant::now();
-        let Checked { asker, partner, parsed } = self.plan(asker, text).await?;
+        let Checked { asker, findings } = self.plan(asker, text).await?;
         // A client that leaves before the count begins has asked nothing.
-        if let Err(cause) = self.rehearsed(&asker, &partner, &parsed).await {
+        if let Err(cause) = self.rehearsed(&asker, &findings).await {
             if cause.kind() == Kind::Fault {
                 self.paced(begun).await;
             }
             return Err(cause);
         }
-        let confined = partner.places.is_some();
+        let confined = findings.partner.places.is_some();
         let user = asker.user.name.to_string();
         let turn = Arc::new(turn);
         let kept = Arc::clone(&turn);
         // The task continues if nobody waits for it, and releases its turn at a tick: a user who cancels can neither
         // exceed the limit on turns nor see when a count ended.
         let paying = tokio::spawn(async move {
-            let (at_ticks, paid) = self.pay(asker, partner, parsed).await;
+            let (at_ticks, paid) = self.pay(asker, findings).await;
             if at_ticks {
                 tokio::spawn(async move {
                     self.paced(begun).await;

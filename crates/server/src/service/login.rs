@@ -216,7 +216,7 @@ impl Service {
             drop(self.accounts.trail().look_again());
         }
         let agreement = agreement?;
-        let holds = self.today() <= agreement.expires;
+        let holds = agreement.check(&access::Use::default(), self.today()).is_ok();
         Some((Box::new(agreement), holds))
     }
 

@@ -442,6 +442,9 @@ impl Basis {
     }
 }
 
+/// The text that was read last, and what it says.
+static LAST_READ: std::sync::Mutex<Option<(String, Manifest)>> = std::sync::Mutex::new(None);
+
 impl Manifest {
     /// The manifest of the vault in `folder`; an empty one when there is none.
     ///
@@ -454,12 +457,23 @@ impl Manifest {
             Err(cause) if cause.kind() == ErrorKind::NotFound => return Ok(Self::empty()),
             Err(cause) => return Err(io_error("read", &path, &cause)),
         };
+        // A server reads it for every statement, and it seldom changes.
+        let mut last = LAST_READ.lock().unwrap_or_else(std::sync::PoisonError::into_inner);
+        if let Some((_, manifest)) = last.as_ref().filter(|(known, _)| *known == text) {
+            return Ok(manifest.clone());
+        }
+        let manifest = Self::parse(&text, &path)?;
+        *last = Some((text, manifest.clone()));
+        Ok(manifest)
+    }
+
+    fn parse(text: &str, path: &Path) -> Result<Self> {
         let mut manifest: Self =
-            serde_json::from_str(&text).map_err(|cause| damaged(&path, &cause.to_string()))?;
+            serde_json::from_str(text).map_err(|cause| damaged(path, &cause.to_string()))?;
         if let Some(own) = manifest.digest.take()
             && digest(&text.replacen(&own, UNSAID, 1)) != own
         {
-            return Err(damaged(&path, "the manifest has changed since it was written"));
+            return Err(damaged(path, "the manifest has changed since it was written"));
         }
         // Noted before anything renames the state, and kept by the next write.
         for (period, record) in &mut manifest.periods {
@@ -469,7 +483,7 @@ impl Manifest {
         if manifest.format == FORMAT {
             return Ok(manifest);
         }
-        Err(damaged(&path, &format!("format {} is not known", manifest.format)))
+        Err(damaged(path, &format!("format {} is not known", manifest.format)))
     }
 
     fn empty() -> Self {
