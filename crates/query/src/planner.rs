@@ -12,7 +12,6 @@ use datafusion::common::DataFusionError;
 use datafusion::common::tree_node::TreeNodeRecursion;
 use datafusion::datasource::TableProvider;
 use datafusion::datasource::source_as_provider;
-use datafusion::execution::session_state::SessionState;
 use datafusion::logical_expr::LogicalPlan;
 use datafusion::sql::parser::Statement;
 use engine::run::Places;
@@ -47,7 +46,7 @@ use super::question::{Question, check_loaded};
 use super::refusal::{refuse, uncarry};
 use super::released::{FreeTable, Released, product_of};
 use super::rule::{size, unknown};
-use super::snapshot_cache::{CallerCatalog, QueryContext};
+use super::snapshot_cache::{CallerCatalog, QueryContext, SharedState};
 use super::split::{slot, split};
 use super::statement::{Parsed, parse};
 use super::tables::fixed_rows;
@@ -75,7 +74,7 @@ pub struct Planner<'run> {
     pub(super) clock: Option<(&'run dyn Clock, &'run TimeZone)>,
     pub(super) released: Arc<Released>,
     context: Arc<QueryContext>,
-    pub(super) state: Arc<SessionState>,
+    pub(super) state: Arc<dyn SharedState>,
     runtime: &'static tokio::runtime::Runtime,
 }
 

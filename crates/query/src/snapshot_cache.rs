@@ -4,6 +4,8 @@
 //! It keeps released tables by their digests in the ledger, and verifies each table once, when it reads it.
 
 use std::collections::BTreeMap;
+use std::fmt::Debug;
+use std::ops::Deref;
 use std::sync::{Arc, Mutex, PoisonError};
 
 use datafusion::execution::SessionState;
@@ -48,8 +50,13 @@ struct Viewpoint {
 pub(super) struct CallerCatalog {
     pub context: Arc<QueryContext>,
     pub released: Arc<Released>,
-    pub state: Arc<SessionState>,
+    pub state: Arc<dyn SharedState>,
 }
+
+/// Hides DataFusion's types. The compiler would walk all of them for each future that holds a cache, which takes minutes.
+pub(super) trait SharedState: Deref<Target = SessionState> + Debug + Send + Sync {}
+
+impl SharedState for Box<SessionState> {}
 
 impl CallerCatalog {
     /// # Errors
@@ -61,7 +68,11 @@ impl CallerCatalog {
     ) -> Result<Self> {
         let state = catalog(database, &context.lists, &released)
             .and_then(|tables| session_state(database, tables));
-        Ok(Self { context, released, state: Arc::new(state.map_err(|cause| uncarry(&cause))?) })
+        Ok(Self {
+            context,
+            released,
+            state: Arc::new(Box::new(state.map_err(|cause| uncarry(&cause))?)),
+        })
     }
 }
 

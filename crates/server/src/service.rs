@@ -36,7 +36,7 @@ use vault::requests::Desk;
 
 pub use self::answer::Told;
 pub use self::login::{Login, Reader, Refused};
-use self::recent::{Findings, RecentStatements};
+use self::recent::{Findings, RecentStatements, Shared, shared};
 pub use self::ticks::pace;
 use crate::catalog::{FRESH, INTERVALS, RANGES, SETTINGS, Shown, Surroundings, WEIGHTED, WITHIN};
 use crate::limits::{Limits, Reading};
@@ -133,7 +133,7 @@ pub struct Asks {
 }
 
 impl Asks {
-    fn of(decisions: &[Arc<Decision>]) -> Self {
+    fn of(decisions: &[Shared<Decision>]) -> Self {
         let questions = || decisions.iter().filter(|it| it.asks());
         Self { anybody: questions().next().is_some(), computes: questions().any(|it| it.computes) }
     }
@@ -372,7 +372,7 @@ impl Service {
             let session = with_settings(session, &asker);
             let all =
                 statements.iter().map(|it| it.decide(&session)).collect::<Result<Vec<_>>>()?;
-            session.affords_all(all.iter().map(Arc::as_ref))?;
+            session.affords_all(all.iter().map(|it| &***it))?;
             Ok(Asks::of(&all))
         })
         .await
@@ -436,7 +436,7 @@ impl Service {
         }
         let sql = text.sql().to_owned();
         let drafts = self.in_session(asker.database, self.partner(&asker)?, move |session| {
-            let parsed = Arc::new(text.parse()?);
+            let parsed = shared(text.parse()?);
             let drafts = session.planner.drafts_to_plan(&parsed)?;
             for table in drafts.iter().flat_map(|it| &it.tables) {
                 table.rows.digest().map_err(unwritten)?;
@@ -498,7 +498,7 @@ impl Service {
         let work = self.in_session(asker.database, findings.partner.clone(), move |session| {
             let session = with_settings(session, &own);
             let decision = findings.decide(&session)?;
-            session.affords(std::slice::from_ref(&*decision))?;
+            session.affords(std::slice::from_ref(&**decision))?;
             session.rehearsal(&decision)
         });
         if let Some(work) = work.await? {

@@ -158,9 +158,9 @@ impl Service {
         if crate::route::is_of_catalog(&text) {
             return Ok(Quote::default());
         }
-        let Checked { asker, partner, parsed } = self.plan(asker, text).await?;
-        self.in_session(asker.database, partner, move |session| {
-            super::with_settings(session, &asker).quote(&parsed)
+        let Checked { asker, findings } = self.plan(asker, text).await?;
+        self.in_session(asker.database, findings.partner.clone(), move |session| {
+            super::with_settings(session, &asker).quote(&findings.parsed)
         })
         .await
     }

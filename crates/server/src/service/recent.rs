@@ -6,6 +6,7 @@
 //! the service checks before each look. Only what costs nothing is answered from here.
 
 use std::collections::VecDeque;
+use std::ops::Deref;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use std::time::{Duration, Instant};
 
@@ -25,6 +26,14 @@ const ANSWER_ROWS_MAX: usize = 10_000;
 
 /// After this time a stored answer is read from its folder again, so that damage is noticed.
 const LIFETIME: Duration = Duration::from_secs(10);
+
+/// A value whose type is hidden. The compiler would walk all types of a syntax tree or a plan for each future that holds
+/// one, which takes minutes.
+pub(super) type Shared<T> = Arc<dyn Deref<Target = T> + Send + Sync>;
+
+pub(super) fn shared<T: Send + Sync + 'static>(value: T) -> Shared<T> {
+    Arc::new(Box::new(value))
+}
 
 /// Who sent which statement, and under which rules.
 #[derive(PartialEq)]
@@ -52,13 +61,13 @@ pub(super) struct Circumstances {
 /// A statement that a worker has planned without failing, so the server may plan it too.
 pub(super) struct Findings {
     pub partner: Partner,
-    pub parsed: Arc<Parsed>,
+    pub parsed: Shared<Parsed>,
     /// A decision that costs nothing, or a refusal by a rule of SQL.
-    settled: OnceLock<Result<Arc<Decision>>>,
+    settled: OnceLock<Result<Shared<Decision>>>,
 }
 
 impl Findings {
-    pub fn new(partner: Partner, parsed: Arc<Parsed>) -> Arc<Self> {
+    pub fn new(partner: Partner, parsed: Shared<Parsed>) -> Arc<Self> {
         Arc::new(Self { partner, parsed, settled: OnceLock::new() })
     }
 
@@ -66,16 +75,16 @@ impl Findings {
     ///
     /// # Errors
     /// The refusal, if one is known.
-    pub fn free(&self) -> Result<Option<Arc<Decision>>> {
+    pub fn free(&self) -> Result<Option<Shared<Decision>>> {
         self.settled.get().cloned().transpose()
     }
 
     /// Decides the statement, unless that is settled.
-    pub fn decide(&self, session: &QuerySession<'_>) -> Result<Arc<Decision>> {
+    pub fn decide(&self, session: &QuerySession<'_>) -> Result<Shared<Decision>> {
         if let Some(decision) = self.free()? {
             return Ok(decision);
         }
-        let decided = session.decide_parsed(&self.parsed).map(Arc::new);
+        let decided = session.decide_parsed(&self.parsed).map(shared);
         let is_settled = match &decided {
             Ok(decision) => {
                 session.cost(decision).is_ok_and(|cost| cost.due == Budget::ZERO)
