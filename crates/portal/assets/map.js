@@ -1,5 +1,5 @@
 // Draws each `.map` with Leaflet, from the outlines of this server and the numbers in its `data-map` (src/map.rs).
-// There are no tiles, so nothing comes from another host. A map with `data-draws` fills the form of an area.
+// Nothing comes from another host. streets.js adds the operator's street map, and sketch.js the drawing of an area.
 
 /* global L, d3 */
 "use strict";
@@ -7,6 +7,7 @@
 (() => {
   const LARGER = ["lad", "area", "region"], STEPS = 10_000;
   const fetched = new Map(), views = new Map(), open = new Map();
+  const version = new URL(document.currentScript.src).search;
   const flipped = ([lon, lat]) => [lat, lon];
 
   /** Leaflet reads a string as markup, so every text goes into an element. */
@@ -41,9 +42,9 @@
       const code = it.codes[data.level], pool = poolOf.get(code), members = data.pools[pool]?.length ?? 1;
       // The outermost pool may have a whole country, which the first view leaves out.
       const isNear = members <= 100, cell = cells.get(pool ?? code), isChosen = data.chosen.includes(code);
-      const shade = !cell ? it.isCovered && !cells.size ? "land" : "out" : cell[1] === null ? "hatched" : `c${data.classes.findLast(own => own[0] <= cell[1] / members)?.[1] ?? 0}`;
+      const shade = !cell ? it.isCovered && (!cells.size || data.is_catchment) ? "land" : "out" : cell[1] === null ? "hatched" : `c${data.classes.findLast(own => own[0] <= cell[1] / members)?.[1] ?? 0}`;
       const shape = options => it.rings.length ? L.polygon(it.rings, { smoothFactor: 0.5, ...options }) : L.circleMarker(it.centre, { radius: 7, ...options });
-      const isActive = Boolean(code) && it.isCovered && !("draws" in box.dataset), own = shape({ className: `place ${shade}`, interactive: isActive }).addTo(map);
+      const isActive = Boolean(code) && it.isCovered && !("draws" in box.dataset), own = shape({ className: `place ${shade}`, pane: "ground", interactive: isActive }).addTo(map);
       own.getElement().dataset.code = code;
       if (isActive) own.bindTooltip(() => plain(cell ? `${name(code)}${pool ? ` (${pool})` : ""}: ${told(box, data, cell[1], cell[2])}` : name(code)), { sticky: true });
       if (isActive && data.link) own.on("click", () => location.assign(data.link + encodeURIComponent(code)));
@@ -54,21 +55,12 @@
     return corners;
   }
 
-  /** The polygons of sectors without outlines: each is what lies nearest to its point. */
-  function tiles({ inside, outside }) {
-    const squeeze = Math.cos(inside[0][1] * Math.PI / 180), flat = [...inside, ...outside].map(([lon, lat]) => [lon * squeeze, lat]);
-    const [[west, east], [south, north]] = [0, 1].map(axis => d3.extent(flat, it => it[axis])), rim = 0.002;
-    // In thousandths of a degree: the triangulation takes very close points for one.
-    const cells = d3.Delaunay.from(flat.map(it => it.map(own => own * 1000))).voronoi([west - rim, south - rim, east + rim, north + rim].map(it => it * 1000));
-    return inside.map((_, at) => cells.cellPolygon(at)).filter(Boolean).map(it => [it.map(([x, y]) => [y / 1000, x / 1000 / squeeze])]);
-  }
-
-  function zone({ map, box }, { name, link, outlines: known, ...sectors }) {
-    const rings = known?.map(it => it.map(ring => ring.map(flipped))) ?? tiles(sectors);
-    const own = L.polygon(rings, { className: "zone", smoothFactor: 0, interactive: !("draws" in box.dataset) }).addTo(map);
-    own.bindTooltip(plain(name), { permanent: true, direction: "top", className: "zone-name" }).openTooltip(d3.greatest(rings.flat(2), it => it[0]));
+  function zone({ map, box }, { name, link, rings: steps }) {
+    const rings = steps.map(points), corners = rings.flat();
+    const own = L.polygon(rings, { className: "zone", smoothFactor: 0, fillRule: "nonzero", pane: "ground", interactive: !("draws" in box.dataset) }).addTo(map);
+    own.bindTooltip(plain(name), { permanent: true, direction: "top", className: "zone-name" }).openTooltip(d3.greatest(corners, ([lat]) => lat));
     if (link) own.on("click", () => location.assign(link));
-    return rings.flat(2);
+    return corners;
   }
 
   /** A flow bends to its right, so that the two directions lie apart, and is widest where it arrives. */
@@ -108,65 +100,36 @@
     });
   }
 
-  /** Clicks add corners, and a file replaces them; either way the outline goes into the form as text. */
-  function sketch({ map }) {
-    const text = document.getElementById("shape"), file = document.getElementById("file"), layer = L.layerGroup().addTo(map);
-    let corners = [];
-    const show = () => {
-      layer.clearLayers();
-      L.polygon(corners, { className: "sketch", interactive: false }).addTo(layer);
-      for (const it of corners) L.circleMarker(it, { className: "corner", radius: 4, interactive: false }).addTo(layer);
-    };
-    const change = now => {
-      corners = now;
-      text.value = now.length < 3 ? "" : `POLYGON((${[...now, now[0]].map(([lat, lon]) => `${lon.toFixed(5)} ${lat.toFixed(5)}`).join(", ")}))`;
-      file.value = "";
-      file.setCustomValidity("");
-      show();
-    };
-    const drawn = /^POLYGON\(\(([-\d., ]+)\)\)$/.exec(text.value);
-    if (drawn) corners = drawn[1].split(",").slice(0, -1).map(it => flipped(it.trim().split(" ").map(Number))).filter(it => it.every(Number.isFinite));
-    show();
-    map.doubleClickZoom.disable();
-    map.on("click", ({ latlng }) => change([...corners, [latlng.lat, latlng.lng]]));
-    document.querySelector("[data-undo]").addEventListener("click", () => change(corners.slice(0, -1)));
-    document.querySelector("[data-clear]").addEventListener("click", () => change([]));
-    document.getElementById("near").addEventListener("input", () => change([]));
-    file.addEventListener("change", async () => {
-      // A form has at most 1 MB, and its encoding can triple a text.
-      const [own] = file.files, isLarge = own?.size > 300_000;
-      file.setCustomValidity(isLarge ? file.dataset.large : "");
-      corners = [];
-      show();
-      text.value = file.reportValidity() && own ? await own.text() : "";
-    });
-    return corners;
-  }
-
   async function draw(box) {
     const data = JSON.parse(box.dataset.map), address = box.dataset.outlines + (data.around ? `&lon=${data.around[0]}&lat=${data.around[1]}` : "");
     if (!fetched.has(address)) fetched.set(address, outlines(address));
-    const land = await fetched.get(address);
+    const [land, sketching] = await Promise.all([fetched.get(address), "draws" in box.dataset ? import(`/assets/sketch.js${version}`) : null]);
     if (!box.isConnected) return;
     // The wheel scrolls the page until the map is clicked.
-    const map = L.map(box, { attributionControl: false, zoomControl: false, scrollWheelZoom: false, zoomSnap: 0.25, maxZoom: 16, minZoom: 2 });
+    const map = L.map(box, { attributionControl: false, zoomControl: false, scrollWheelZoom: false, zoomSnap: 0.25, maxZoom: box.dataset.streets ? 18 : 16, minZoom: 2 });
     map.on("focus", () => map.scrollWheelZoom.enable()).on("blur", () => map.scrollWheelZoom.disable());
     map.fitWorld({ animate: false });
+    // Shades lie under the streets, and flows and outlines over them.
+    map.createPane("ground").style.zIndex = 150;
     open.set(box, map);
     L.control.zoom({ zoomInTitle: box.dataset.in, zoomOutTitle: box.dataset.out }).addTo(map);
     L.control.scale({ imperial: false }).addTo(map);
     const own = { map, box, data, land, name: code => land.names[data.level]?.[code] || code };
     const { chosen, counted, covered } = places(own), zones = data.zones.flatMap(it => zone(own, it)), lines = flows(own);
-    const drawn = data.drawn.map(ring => ring.map(flipped)), sketched = "draws" in box.dataset ? sketch(own) : [];
+    const drawn = data.drawn.map(ring => ring.map(flipped)), sketched = sketching?.sketch(map) ?? [];
     L.polygon(drawn, { className: "sketch", interactive: false }).addTo(map);
     names(own);
     const isOfZones = drawn.length || data.zones.some(it => !it.link) || !counted.length;
-    const framed = [[sketched, 0.5], [lines, data.lines.length < 12 ? 0.4 : 0.12], [chosen, 0.6], [isOfZones ? [...zones, ...drawn.flat()] : [], drawn.length ? 0.2 : 0.8], [counted, 0.02], [covered, 0]];
+    const framed = [[sketched, 0.5], [lines, data.lines.length < 12 ? 0.4 : 0.12], data.is_catchment ? [[...chosen, ...zones, ...counted], 0.08] : [chosen, 0.6], [isOfZones ? [...zones, ...drawn.flat()] : [], drawn.length ? 0.2 : 0.8], [counted, 0.02], [covered, 0]];
     const [corners, margin] = framed.find(it => it[0].length) ?? [[[0, 0]], 0], kept = views.get(box.id);
-    const frame = () => map.fitBounds(L.latLngBounds(corners).pad(margin), { animate: false, maxZoom: 14 });
+    const frame = () => map.fitBounds(L.latLngBounds(corners).pad(margin), { animate: false, maxZoom: box.dataset.streets ? 16 : 14 });
     if (kept) map.setView(...kept, { animate: false }); else frame();
     map.fire("zoomend").fire("moveend");
     map.on("moveend", () => views.set(box.id, [map.getCenter(), map.getZoom()]));
+    if (box.dataset.streets) {
+      // The figures stay readable if the streets cannot be had.
+      await import(`/assets/streets.js${version}`).then(it => it.addStreets(map, box)).catch(console.error);
+    }
     box.dataset.ready = "";
   }
 

@@ -25,7 +25,7 @@ enum Content {
 }
 
 /// Name, media type and content of each file.
-const FILES: [(&str, &str, Content); 9] = [
+const FILES: [(&str, &str, Content); 13] = [
     (
         "portal.css",
         STYLE,
@@ -44,6 +44,14 @@ const FILES: [(&str, &str, Content); 9] = [
     ("map.js", SCRIPT, Content::Parts(&[include_str!("../assets/map.js")])),
     ("leaflet.js", SCRIPT, Content::Packed(include_bytes!("../assets/leaflet.js.gz"))),
     ("leaflet.css", STYLE, Content::Packed(include_bytes!("../assets/leaflet.css.gz"))),
+    ("sketch.js", SCRIPT, Content::Parts(&[include_str!("../assets/sketch.js")])),
+    ("streets.js", SCRIPT, Content::Parts(&[include_str!("../assets/streets.js")])),
+    ("pmtiles.js", SCRIPT, Content::Packed(include_bytes!("../assets/pmtiles.js.gz"))),
+    (
+        "protomaps-leaflet.js",
+        SCRIPT,
+        Content::Packed(include_bytes!("../assets/protomaps-leaflet.js.gz")),
+    ),
     ("icon.svg", "image/svg+xml", Content::Parts(&[include_str!("../assets/icon.svg")])),
 ];
 

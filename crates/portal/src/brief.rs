@@ -72,7 +72,7 @@ impl Brief {
         self.figures.iter().chain(&self.panels)
     }
 
-    fn page(self, shelf: &Shelf<'_>) -> Page {
+    pub fn page(self, shelf: &Shelf<'_>) -> Page {
         let (visit, source) = (shelf.visit, shelf.source);
         let mut releases: Vec<&Manifest> = Vec::new();
         for origin in self.all().flat_map(Panel::origins) {

@@ -3,7 +3,7 @@
 use engine::run::Partner;
 use error::Result;
 use publication::dimension::Dimension;
-use reference::{OwnZone, Site};
+use reference::{Level, OwnZone, Site};
 use vault::Vault;
 
 use crate::brief::Shelf;
@@ -20,7 +20,7 @@ pub fn zones(visit: &Visit, partner: &Partner) -> Result<Vec<OwnZone>> {
     Ok(all.into_iter().map(|it| it.zone).filter(is_seen).collect())
 }
 
-fn is_agreed(partner: &Partner, key: Dimension, code: &str) -> bool {
+pub fn is_agreed(partner: &Partner, key: Dimension, code: &str) -> bool {
     let is_fine = partner.authority.is_some() && key != Dimension::PresentLad;
     !is_fine && partner.places.as_ref().is_none_or(|it| it.hold(key, code))
 }
@@ -38,8 +38,14 @@ pub fn places(shelf: &Shelf<'_>, zones: &[OwnZone], text: &str) -> Vec<(Dimensio
         zones.iter().filter(|it| !wanted.is_empty() && plain(&it.name).contains(&wanted)).collect();
     zones.sort_by_key(|it| it.name.len());
     let districts = districts(shelf, text).into_iter().map(|it| it.entry.code.as_str());
-    let lads = shelf.visit.portal.gazetteer.authorities(text).into_iter();
-    let lads = lads.filter(|it| is_agreed(&shelf.source.partner, Dimension::PresentLad, it));
+    let gazetteer = &shelf.visit.portal.gazetteer;
+    let mut lads = gazetteer.authorities(text);
+    // An authority sees no district, so a town or a postcode leads to the local authority around it.
+    if lads.is_empty() && shelf.source.partner.authority.is_some() {
+        lads.extend(gazetteer.search(text).first().and_then(|it| it.entry.within(Level::Lad)));
+    }
+    let lads =
+        lads.into_iter().filter(|it| is_agreed(&shelf.source.partner, Dimension::PresentLad, it));
     let all = zones.into_iter().map(|it| (Dimension::Zone, it.name.as_str()));
     let all = all.chain(districts.map(|it| (Dimension::PresentIn, it)));
     all.chain(lads.map(|it| (Dimension::PresentLad, it)))
@@ -50,9 +56,7 @@ pub fn places(shelf: &Shelf<'_>, zones: &[OwnZone], text: &str) -> Vec<(Dimensio
 /// The listed sites that a text names: that of an address first, and then the most popular. Never a sensitive one.
 pub fn sites<'page>(shelf: &Shelf<'page>, text: &str) -> Vec<&'page Site> {
     let list = &shelf.visit.portal.service.run().policy.sites;
-    let (typed, wanted) = (text.trim().to_lowercase(), plain(text));
-    let host = typed.split_once("://").map_or(typed.as_str(), |it| it.1).split('/').next();
-    let own = host.and_then(|it| list.site(list.site_of(it)?)).map(|it| it.domain.as_str());
+    let (wanted, own) = (plain(text), site_of_address(shelf, text).map(|it| it.domain.as_str()));
     let rank = |it: &Site| {
         let (domain, label) = (plain(&it.domain), plain(&it.label));
         let matches = [
@@ -67,4 +71,13 @@ pub fn sites<'page>(shelf: &Shelf<'page>, text: &str) -> Vec<&'page Site> {
     let mut found: Vec<_> = list.sites.iter().filter_map(|it| Some((rank(it)?, it))).collect();
     found.sort_by(|one, other| one.0.cmp(&other.0).then(other.1.weight.total_cmp(&one.1.weight)));
     found.into_iter().map(|it| it.1).collect()
+}
+
+/// The listed site of a host or an address, even a sensitive one.
+pub fn site_of_address<'page>(shelf: &Shelf<'page>, text: &str) -> Option<&'page Site> {
+    let (list, typed) =
+        (&shelf.visit.portal.service.run().policy.sites, text.trim().to_lowercase());
+    let host =
+        typed.split_once("://").map_or(typed.as_str(), |(_, rest)| rest).split('/').next()?;
+    list.site(list.site_of(host)?)
 }

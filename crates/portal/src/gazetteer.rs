@@ -1,5 +1,8 @@
 //! Finds districts by postcode, code or the name of a town, and names places. It uses public geography only.
 
+mod postcodes;
+
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -8,7 +11,11 @@ use publication::dimension::Dimension;
 use reference::{District, Geography, Level, Place, Sector};
 use serde::Serialize;
 use serde_json::{Value, json};
+use vault::Vault;
 use vault::names::PlaceName;
+
+use self::postcodes::Postcodes;
+use crate::map::base::BaseMap;
 
 /// Longitude and latitude in degrees.
 pub type Point = (f64, f64);
@@ -22,8 +29,8 @@ pub struct Gazetteer {
     entries: Vec<Entry>,
     /// The largest first.
     pub towns: Vec<Town>,
-    /// The position of the sector around the centre of each British postcode sector.
-    postcodes: Vec<Option<usize>>,
+    postcodes: Postcodes,
+    pub base_map: Option<BaseMap>,
     /// The roads and places that the operator brought, by their plain names.
     roads: BTreeMap<String, Vec<PlaceName>>,
 }
@@ -43,6 +50,8 @@ pub struct Found<'all> {
     pub town: Option<&'all str>,
     /// The road or place that was searched for, if the district has one of that name.
     pub road: Option<&'all str>,
+    /// Whether it holds the postcode that was searched for, or a part of that sector.
+    pub has_postcode: bool,
 }
 
 /// A district, and where it lies.
@@ -71,12 +80,13 @@ impl Entry {
 }
 
 impl Gazetteer {
-    pub fn new(policy: &Policy, names: Vec<PlaceName>) -> Self {
-        let mut all = Self::of(&policy.geography, &policy.coverage);
-        for it in names {
+    pub fn new(policy: &Policy, vault: &Vault, base_map: Option<BaseMap>) -> error::Result<Self> {
+        let mut all = Self { base_map, ..Self::of(&policy.geography, &policy.coverage) };
+        all.postcodes.read_list(vault)?;
+        for it in vault.names()? {
             all.roads.entry(plain(&it.name)).or_default().push(it);
         }
-        all
+        Ok(all)
     }
 
     fn of(geography: &Arc<Geography>, coverage: &[String]) -> Self {
@@ -123,7 +133,8 @@ impl Gazetteer {
             edition,
             entries,
             towns,
-            postcodes,
+            postcodes: Postcodes::new(postcodes),
+            base_map: None,
             roads: BTreeMap::new(),
         }
     }
@@ -137,18 +148,25 @@ impl Gazetteer {
         self.entries.get(usize::from(self.geography.zone_in(Level::District, code)?))
     }
 
-    /// The sector of a postcode: by the geography's codes, or else around the centre of a British postcode sector.
-    fn sector_of(&self, postcode: &str) -> Option<&Sector> {
-        let british =
-            || *self.postcodes.get(Geography::built_in().position_of_postcode(postcode)?)?;
-        self.geography.sectors.get(self.geography.position_of_postcode(postcode).or_else(british)?)
+    /// The sectors of a postcode, or of all postcodes with a start.
+    fn sectors_of(&self, postcode: &str) -> Vec<&Sector> {
+        let positions = self.postcodes.sectors(&self.geography, postcode);
+        positions.into_iter().filter_map(|it| self.geography.sectors.get(it)).collect()
     }
 
     /// The covered districts that a text names, the best matches first: a postcode, the centres of towns with that name,
     /// the other districts of that name, those with such a road, and then parts of names.
     pub fn search(&self, text: &str) -> Vec<Found<'_>> {
-        let wanted = plain(text);
-        let sector = self.sector_of(text);
+        self.search_everywhere(text).into_iter().filter(|it| it.entry.is_covered).collect()
+    }
+
+    /// The same with the districts beyond the operator's coverage.
+    pub fn search_everywhere(&self, text: &str) -> Vec<Found<'_>> {
+        let (wanted, is_postcode) = (plain(text), postcodes::has_inward_part(text));
+        let mut postcodes = BTreeMap::<u16, usize>::new();
+        for sector in self.sectors_of(text) {
+            *postcodes.entry(sector.district).or_default() += 1;
+        }
         // The best town of each district: whether it has another name than the text, and its rank by size.
         let mut towns = BTreeMap::<u16, ((bool, usize), &str)>::new();
         let typed = words(text);
@@ -169,7 +187,7 @@ impl Gazetteer {
         let rank = |number: u16, it: &Entry| {
             let (name, area, town) = (plain(&it.name), plain(&it.area), towns.get(&number));
             let matches = [
-                sector.is_some_and(|it| it.district == number) || plain(&it.code) == wanted,
+                postcodes.contains_key(&number) || !is_postcode && plain(&it.code) == wanted,
                 town.is_some_and(|it| !it.0.0),
                 town.is_some(),
                 name == wanted,
@@ -179,9 +197,14 @@ impl Gazetteer {
                     || it.within(Level::Area).map(plain).as_ref() == Some(&wanted),
             ];
             let rank = matches.iter().position(|it| *it)?;
-            Some((rank, town.map(|it| it.0), !area.contains(&wanted)))
+            Some((
+                rank,
+                Reverse(postcodes.get(&number)),
+                town.map(|it| it.0),
+                !area.contains(&wanted),
+            ))
         };
-        let all = (0..).zip(&self.entries).filter(|it| it.1.is_covered && !wanted.is_empty());
+        let all = (0..).zip(&self.entries).filter(|_| !wanted.is_empty());
         let mut found: Vec<_> = all.filter_map(|(at, it)| Some((rank(at, it)?, at, it))).collect();
         found.sort_by_key(|&(rank, _, it)| (rank, it.within(Level::Area), it.code.len(), &it.code));
         let found = found.into_iter();
@@ -190,6 +213,8 @@ impl Gazetteer {
                 entry,
                 town: towns.get(&at).map(|it| it.1),
                 road: road(at),
+                has_postcode: postcodes.contains_key(&at)
+                    && (is_postcode || plain(&entry.code) != wanted),
             })
             .collect()
     }
@@ -209,22 +234,21 @@ impl Gazetteer {
     /// The middle of a place: the mean of its sectors.
     pub fn centre(&self, level: Level, code: &str) -> Option<Point> {
         let sectors = self.geography.within(level, self.geography.position(level, code)?);
-        let (lon, lat, all) = sectors.fold((0.0, 0.0, 0.0), |sum, (_, it)| {
-            let weight = f64::from(it.postcodes.max(1));
-            (sum.0 + weight * it.lon, sum.1 + weight * it.lat, sum.2 + weight)
-        });
-        (all > 0.0).then_some((lon / all, lat / all))
+        mean(sectors.map(|(_, sector)| sector))
     }
 
-    /// The point of a postcode's sector, of a town's centre, or of the district that a text names best.
+    /// The point of `latitude, longitude`, of a postcode's sector, of a town's centre, or of the district that a text names best.
     pub fn locate(&self, text: &str) -> Option<Point> {
+        if let Some(point) = coordinates(text) {
+            return Some(point);
+        }
         let best = self.search(text).into_iter().next()?;
         let towns = self.towns.iter().filter(|it| Some(it.name) == best.town);
         let towns = towns.filter_map(|it| self.geography.sectors.get(it.sector));
-        let mut sectors = self.sector_of(text).into_iter().chain(towns);
         let own = self.geography.zone_in(Level::District, &best.entry.code);
-        let sector = sectors.find(|it| Some(it.district) == own);
-        sector.map(|it| (it.lon, it.lat)).or_else(|| self.centre(Level::District, &best.entry.code))
+        mean(self.sectors_of(text).into_iter())
+            .or_else(|| mean(towns.filter(|it| Some(it.district) == own).take(1)))
+            .or_else(|| self.centre(Level::District, &best.entry.code))
     }
 
     /// What one place of a level is called, and several.
@@ -240,6 +264,23 @@ impl Gazetteer {
             level => self.geography.name_of(level, code),
         }
     }
+}
+
+/// The middle of some sectors, by their postcodes.
+pub fn mean<'all>(sectors: impl Iterator<Item = &'all Sector>) -> Option<Point> {
+    let (lon, lat, all) = sectors.fold((0.0, 0.0, 0.0), |(lon, lat, all), it| {
+        let weight = f64::from(it.postcodes.max(1));
+        (lon + weight * it.lon, lat + weight * it.lat, all + weight)
+    });
+    (all > 0.0).then_some((lon / all, lat / all))
+}
+
+/// A point as maps give it to be copied: `51.8787, -0.4200`.
+pub fn coordinates(text: &str) -> Option<Point> {
+    let (lat, lon) = text.split_once(',')?;
+    let degrees =
+        |text: &str, most: f64| text.trim().parse().ok().filter(|it: &f64| it.abs() <= most);
+    degrees(lon, 180.0).zip(degrees(lat, 90.0))
 }
 
 fn words(text: &str) -> Vec<String> {
@@ -277,6 +318,16 @@ mod tests {
             ("Newcastle", "NE1"),
             ("m1 1ae", "M1"),
             ("ab10", "AB10"),
+            ("SG1 1", "SG1"),
+            (" sg1\u{a0} 1a", "SG1"),
+            ("SG11AA", "SG1"),
+            ("SG11", "SG11"),
+            ("sg 11", "SG11"),
+            ("SG111", "SG11"),
+            ("SG11 1AA", "SG11"),
+            ("EC1A 1", "EC1A"),
+            ("SG1 8", ""),
+            ("ß1 1é", ""),
             ("Atlantis", ""),
             (" ", ""),
         ] {
@@ -292,7 +343,7 @@ mod tests {
         let zones = grid.cover(&shape, "Yorkshire").unwrap();
         let all =
             Gazetteer::of(&Arc::new(Geography::of_system(grid.levels(), &zones).unwrap()), &[]);
-        for text in ["Leeds", "LS1 4AP"] {
+        for text in ["Leeds", "LS1 4AP", "ls1 4", "LS1", "53.797, -1.549"] {
             let (lon, lat) = all.locate(text).unwrap();
             assert!(
                 (lon + 1.549).abs() < 0.012 && (lat - 53.797).abs() < 0.007,
@@ -300,5 +351,40 @@ mod tests {
             );
         }
         assert!(all.search("Sheffield").is_empty() && all.search("M1 1AE").is_empty());
+    }
+
+    #[test]
+    fn the_operators_list_places_each_postcode_and_each_start_of_one() {
+        let check = |centre, [first, second, third]: [&str; 3], searches: &[(&str, &[usize])]| {
+            let grid = reference::Hexagons::new(&[9]).unwrap();
+            let zones =
+                grid.cover(&reference::Shape::circle(centre, 4_000.0).unwrap(), "Land").unwrap();
+            let land = Arc::new(Geography::of_system(grid.levels(), &zones).unwrap());
+            let [one, two, three] = [0, 100, 200].map(|at| &land.sectors[at].code);
+            let mut all = Gazetteer::of(&land, &[]);
+            all.postcodes.take_list(&format!(
+                "postcode,sector\n{first},{one}\n{second},{two}\n{third},{three}\nZZ11ZZ,\n"
+            ));
+            for (text, sectors) in
+                searches.iter().chain(&[(two.as_str(), &[100][..]), ("ZZ1 1ZZ", &[]), ("", &[])])
+            {
+                let found: Vec<&str> =
+                    all.search(text).iter().map(|it| it.entry.code.as_str()).collect();
+                let district = |at: &usize| {
+                    land.districts[usize::from(land.sectors[*at].district)].code.as_str()
+                };
+                assert_eq!(found, sectors.iter().map(district).collect::<Vec<_>>(), "{text}");
+            }
+        };
+        check(
+            (53.8, -1.55),
+            ["LS115AA", "LS11AA", "LS11BB"],
+            &[("ls1 1bb", &[200]), ("LS1 1", &[100, 200]), ("LS11", &[0]), ("LS11 5ZZ", &[0])],
+        );
+        check(
+            (52.37, 4.9),
+            ["1012AB", "1012XY", "8001"],
+            &[("1012 xy", &[100]), ("1012", &[0, 100]), ("08001", &[200]), ("1013", &[])],
+        );
     }
 }

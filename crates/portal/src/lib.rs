@@ -25,7 +25,7 @@ mod time;
 mod twin;
 mod visit;
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use axum::Router;
 use axum::middleware::{from_fn_with_state, map_response};
@@ -77,7 +77,7 @@ struct Portal {
 /// # Errors
 /// `I10` when the provider's file or the twin's folder is invalid; a fault when there are no random bytes.
 pub fn routes(service: &'static Service, options: Options) -> Result<Router> {
-    assembled(service, options, None)
+    routes_with_map(service, options, None, None)
 }
 
 /// The same with the demo's door, through which anybody on this machine enters without a password.
@@ -85,11 +85,25 @@ pub fn routes(service: &'static Service, options: Options) -> Result<Router> {
 /// # Errors
 /// `I62` unless the data folder is the demo's simulated one; as [`routes`].
 pub fn routes_of_demo(service: &'static Service, options: Options, demo: Demo) -> Result<Router> {
-    demo.simulated.check(service.run().instance)?;
-    assembled(service, options, Some(demo))
+    routes_with_map(service, options, Some(demo), None)
 }
 
-fn assembled(service: &'static Service, options: Options, demo: Option<Demo>) -> Result<Router> {
+/// Either of them, with the streets of a PMTiles file on its maps.
+///
+/// # Errors
+/// `I10` when that file cannot be drawn; as [`routes_of_demo`].
+#[doc(hidden)]
+pub fn routes_with_map(
+    service: &'static Service,
+    options: Options,
+    demo: Option<Demo>,
+    map: Option<&Path>,
+) -> Result<Router> {
+    let (instance, policy) = (service.run().instance, service.run().policy);
+    if let Some(demo) = &demo {
+        demo.simulated.check(instance)?;
+    }
+    let base_map = map.map(|it| map::base::BaseMap::open(it, &policy.geography)).transpose()?;
     options.twin.as_deref().map(twin::Twin::read).transpose()?;
     let door = demo.as_ref().map(|it| door::routes(it, service.run().instance));
     let portal: &'static Portal = Box::leak(Box::new(Portal {
@@ -99,10 +113,7 @@ fn assembled(service: &'static Service, options: Options, demo: Option<Demo>) ->
         demo,
         twin: twin::Kept::default(),
         languages: Languages::read(service.run().policy.geography.levels())?,
-        gazetteer: Gazetteer::new(
-            service.run().policy,
-            vault::Vault::open(service.run().instance)?.names()?,
-        ),
+        gazetteer: Gazetteer::new(policy, &vault::Vault::open(instance)?, base_map)?,
         register: RegisterReader::new(service.run().instance)?,
         sessions: Sessions::default(),
         key: Key::new()?,

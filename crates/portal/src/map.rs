@@ -2,6 +2,9 @@
 //!
 //! A larger place is drawn as the districts that lie mostly in it.
 
+pub mod base;
+pub mod ground;
+
 use std::collections::BTreeSet;
 
 use axum::Extension;
@@ -22,9 +25,6 @@ const NEAREST: usize = 300;
 
 /// Outlines are sent in steps of a 10,000th of a degree: about 10 m.
 const STEPS: f64 = 10_000.0;
-
-/// A neighbour lies within a quarter of a degree, or a coastal sector would reach across the sea.
-const REACH: f64 = 0.25;
 
 /// The ends of a range; a lower bound has no upper one.
 type Range = (f64, Option<f64>);
@@ -50,6 +50,8 @@ pub struct Map {
     pools: PoolMembers,
     /// The outline that a reader drew.
     pub drawn: Vec<Ring>,
+    /// Whether the first view has all places with a number, and the others are plain land.
+    pub is_catchment: bool,
 }
 
 /// A flow.
@@ -97,27 +99,11 @@ impl Map {
         Self { link, ..self }
     }
 
-    /// Adds a zone as the outlines of its sectors. Without outlines, a sector is what lies nearest to its point, so the
-    /// zone is added as these points and those around it.
+    /// Adds a zone as the ground of its sectors.
     pub fn add_zone(&mut self, gazetteer: &Gazetteer, zone: &OwnZone, link: Option<&str>) {
-        let all: Vec<Point> =
-            gazetteer.geography.sectors.iter().map(|it| (it.lon, it.lat)).collect();
-        let own: BTreeSet<usize> = zone.members().collect();
-        let outlines = own.iter().map(|it| gazetteer.geography.outline(Level::Sector, *it));
-        let outlines: Vec<_> = outlines.filter(|it| !it.is_empty()).collect();
-        if outlines.len() == own.len() {
-            self.zones.push(json!({ "name": zone.name, "link": link, "outlines": outlines }));
-            return;
-        }
-        let inside: Vec<Point> = own.iter().filter_map(|it| all.get(*it)).copied().collect();
-        let others = all.iter().enumerate().filter(|it| !own.contains(&it.0));
-        let others: Vec<Point> = others.map(|it| *it.1).collect();
-        // Of a large zone, a sample of its sectors finds the same neighbours.
-        let sample = inside.iter().step_by(inside.len().div_ceil(200).max(1));
-        let around: BTreeSet<usize> = sample.flat_map(|it| neighbours(*it, &others)).collect();
-        let outside: Vec<Point> = around.into_iter().map(|it| others[it]).collect();
-        self.zones
-            .push(json!({ "name": zone.name, "link": link, "inside": inside, "outside": outside }));
+        let rings: Vec<String> =
+            ground::of_zone(&gazetteer.geography, zone).iter().map(|it| steps(it)).collect();
+        self.zones.push(json!({ "name": zone.name, "link": link, "rings": rings }));
     }
 
     /// What the macro `map` takes.
@@ -128,7 +114,7 @@ impl Map {
             "data": json!(self).to_string(), "edition": gazetteer.edition, "classes": self.classes, "decimals": self.decimals,
             "is_joined": self.level != Level::District.name(), "has_hidden": self.cells.iter().any(|it| it.1.is_none()),
             "has_pools": !self.pools.is_empty(), "has_zones": !self.zones.is_empty(), "has_drawn": !self.drawn.is_empty(), "has_lines": !self.lines.is_empty(),
-            "attribution": format!("{} {towns}", geography.attribution().trim()),
+            "has_streets": gazetteer.base_map.is_some(), "attribution": format!("{} {towns}", geography.attribution().trim()),
         })
     }
 }
@@ -137,20 +123,6 @@ impl Map {
 fn distance((lon, lat): Point) -> impl Fn(Point) -> f64 {
     let squeeze = lat.to_radians().cos();
     move |it| ((it.0 - lon) * squeeze).powi(2) + (it.1 - lat).powi(2)
-}
-
-/// The positions of the nearest points in each of eight directions.
-fn neighbours(centre: Point, all: &[Point]) -> impl Iterator<Item = usize> + use<> {
-    let (away, mut nearest) = (distance(centre), [(REACH * REACH, None); 8]);
-    for (at, point) in all.iter().enumerate() {
-        let (east, north) = (point.0 - centre.0, point.1 - centre.1);
-        let sides = [east > 0.0, north > 0.0, east.abs() > north.abs()];
-        let best = &mut nearest[sides.into_iter().fold(0, |sum, it| 2 * sum + usize::from(it))];
-        if away(*point) < best.0 {
-            *best = (away(*point), Some(at));
-        }
-    }
-    nearest.into_iter().filter_map(|it| it.1)
 }
 
 /// The districts of a map around a point.
@@ -199,6 +171,14 @@ pub async fn outlines(Extension(visit): Visiting) -> Answer<Response> {
     made.await
 }
 
+/// The longitude and latitude of what `q` names, or null: the map of a drawn area moves there.
+pub async fn locate(Extension(visit): Visiting) -> Answer<Response> {
+    let point = visit.acting(access::Act::Released, |visit, _| {
+        Ok(visit.portal.gazetteer.locate(visit.field("q")))
+    });
+    Ok(axum::Json(point.await?).into_response())
+}
+
 /// Points as the differences of their coordinates from those before, in whole steps and separated by blanks.
 fn steps(points: &[Point]) -> String {
     let mut last = (0.0, 0.0);
@@ -236,12 +216,6 @@ mod tests {
         let ends = classes(vec![0.37, 123.0, 129.0, 4_567.0, 4_599.0, 98_765.0]);
         assert_eq!(ends, vec![0.3, 120.0, 4_500.0, 98_000.0]);
         assert!(classes(Vec::new()).is_empty());
-    }
-
-    #[test]
-    fn a_far_neighbour_counts_if_it_is_alone_in_its_direction() {
-        let all = [(0.02, 0.001), (0.01, 0.001), (-0.2, 0.001), (0.001, 0.3)];
-        assert_eq!(neighbours((0.0, 0.0), &all).collect::<BTreeSet<_>>(), [1, 2].into());
     }
 
     #[test]

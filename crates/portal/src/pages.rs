@@ -8,6 +8,7 @@ macro_rules! templates {
 
 mod api;
 pub mod area;
+mod audience;
 mod catalogue;
 mod console;
 mod decision;

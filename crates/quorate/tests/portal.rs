@@ -6,6 +6,8 @@
 
 #[path = "portal/answers.rs"]
 mod answers;
+#[path = "portal/audience.rs"]
+mod audience;
 #[path = "portal/demo.rs"]
 mod demo;
 #[path = "portal/served.rs"]

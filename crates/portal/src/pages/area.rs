@@ -3,6 +3,7 @@
 //! Nothing here reads a customer's row: a zone follows from public figures. Only an officer's approval adds one.
 
 pub mod approval;
+pub mod around;
 mod request;
 
 use std::sync::Arc;
@@ -19,17 +20,21 @@ use serde_json::{Value, json};
 use vault::instance::Instance;
 
 use self::request::{Request, State};
-use crate::find;
-use crate::gazetteer::Gazetteer;
-use crate::map::Map;
+use crate::brief::{Brief, Shelf};
+use crate::gazetteer::{Gazetteer, coordinates};
+use crate::map::{Map, ground};
 use crate::page::{Answer, Page, Refusal};
 use crate::visit::{Visit, Visiting, address};
+use crate::{find, source};
 
 /// The most requests of a partner that wait at once.
 const WAITING: usize = 20;
 
 /// The most zones on the map.
 const DRAWN: usize = 50;
+
+/// How many published figures a preview has of each district.
+const FIGURES_AROUND: usize = 3;
 
 /// A shape as a partner gave it.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -78,13 +83,6 @@ pub struct Fitted {
 #[derive(Clone, Copy)]
 pub struct Zoning(pub fn(&Instance, Wish<'_>) -> Result<Fitted>);
 
-/// What became of a form.
-enum Outcome {
-    Shown(Value),
-    Refused(Value, Refusal),
-    Sent,
-}
-
 pub async fn show(Extension(visit): Visiting) -> Answer<Response> {
     answer(visit, None).await
 }
@@ -97,27 +95,45 @@ pub async fn send(
 }
 
 async fn answer(visit: Arc<Visit>, zoning: Option<Zoning>) -> Answer<Response> {
-    let (reader, service) = (visit.reader()?, visit.portal.service);
-    let outcome = service.reading(&reader, move |_, partner| {
-        service.run().allow(partner, &Use::default())?;
-        let mut values = form(&visit, partner)?;
-        let Some(zoning) =
-            zoning.filter(|_| values["uses"][0].is_string() && visit.field("step") != "edit")
-        else {
-            return Ok(Outcome::Shown(values));
+    let made = source::reading(&visit, move |visit, source| {
+        let (run, partner) = (visit.portal.service.run(), &source.partner);
+        run.allow(partner, &Use::default())?;
+        let values = form(visit, partner)?;
+        let zoning =
+            zoning.filter(|_| values["uses"][0].is_string() && visit.field("step") != "edit");
+        let zone = match zoning.map(|it| propose(visit, partner, it, &values)) {
+            Some(Ok(_)) if visit.field("step") == "send" => {
+                return Ok(Redirect::to("/area?sent=1").into_response());
+            }
+            Some(Ok(zone)) => Some(zone),
+            Some(Err(refusal)) => {
+                return Ok(Page::new("area.html", values).refusing(refusal).into_response());
+            }
+            None => {
+                let is_named = |it: &Request| {
+                    it.partner == partner.name && it.zone.name == visit.field("request")
+                };
+                Request::all(run.instance)?.into_iter().find(is_named).map(|it| it.zone)
+            }
         };
-        Ok(match propose(&visit, partner, zoning, &mut values) {
-            Ok(true) => Outcome::Sent,
-            Ok(false) => Outcome::Shown(values),
-            Err(refusal) => Outcome::Refused(values, refusal),
-        })
+        let page = match zone {
+            Some(zone) => preview_page(&Shelf::new(visit, source), &zone, values)?,
+            None => Page::new("area.html", values),
+        };
+        Ok(page.into_response())
     });
-    let page = |values| Page::new("area.html", values);
-    Ok(match outcome.await? {
-        Outcome::Shown(values) => page(values).into_response(),
-        Outcome::Refused(values, refusal) => page(values).refusing(refusal)?.into_response(),
-        Outcome::Sent => Redirect::to("/area?sent=1").into_response(),
-    })
+    made.await
+}
+
+/// What will be counted, and what is published around it.
+fn preview_page(shelf: &Shelf<'_>, zone: &Fitted, mut values: Value) -> Result<Page> {
+    let (visit, gazetteer) = (shelf.visit, &shelf.visit.portal.gazetteer);
+    values["preview"] = preview(gazetteer, zone);
+    values["is_request"] = json!(!visit.field("request").is_empty());
+    values["is_by_name"] =
+        json!(visit.field("shape").trim().is_empty() && coordinates(visit.field("near")).is_none());
+    let panels = around::panels(shelf, &own_zone(gazetteer, zone), FIGURES_AROUND)?;
+    Ok(Brief { template: "area_preview.html", values, figures: Vec::new(), panels }.page(shelf))
 }
 
 /// The form as it was filled in, with the partner's zones and requests.
@@ -130,8 +146,8 @@ fn form(visit: &Visit, partner: &Partner) -> Result<Value> {
         && run.allow(partner, &Use { products: &[OWN_PRODUCT], ..Use::default() }).is_ok();
     // Only uses that would give this partner a number are offered.
     let uses = [
-        ("shared", is_released),
         ("private", partner.allowance.is_some_and(|it| it.rho.nano() > 0)),
+        ("shared", is_released),
     ];
     let uses: Vec<&str> =
         uses.iter().filter(|it| it.1 && agreement.is_some()).map(|it| it.0).collect();
@@ -154,12 +170,14 @@ fn form(visit: &Visit, partner: &Partner) -> Result<Value> {
     }))
 }
 
-/// Adds the zone of the form to the values; returns whether it was also sent.
-fn propose(visit: &Visit, partner: &Partner, zoning: Zoning, values: &mut Value) -> Answer<bool> {
-    let (instance, gazetteer) = (visit.portal.service.run().instance, &visit.portal.gazetteer);
+/// The zone of the form; at the last step, it is sent to the officers.
+fn propose(visit: &Visit, partner: &Partner, zoning: Zoning, values: &Value) -> Answer<Fitted> {
+    let instance = visit.portal.service.run().instance;
     let refused = |text| Refusal::of(StatusCode::BAD_REQUEST, text);
     let drawing = drawing(visit).ok_or_else(|| refused("area.no_shape"))?;
-    let is_offered = |it: &Vec<Value>| it.iter().any(|it| it == visit.field("use"));
+    // Other partners learn of an area only if its partner chose that.
+    let wanted = Some(visit.field("use")).filter(|it| !it.is_empty()).unwrap_or("private");
+    let is_offered = |it: &Vec<Value>| it.iter().any(|it| it == wanted);
     if !values["uses"].as_array().is_some_and(is_offered) {
         return Err(refused("area.no_use"));
     }
@@ -170,9 +188,8 @@ fn propose(visit: &Visit, partner: &Partner, zoning: Zoning, values: &mut Value)
         is_dry_run: true,
     };
     let zone = zoning.0(instance, wish).map_err(told)?;
-    values["preview"] = preview(gazetteer, &zone);
     if visit.field("step") != "send" {
-        return Ok(false);
+        return Ok(zone);
     }
     let is_waiting = |it: &&Request| it.partner == partner.name && it.state == State::Waiting;
     if Request::all(instance)?.iter().filter(is_waiting).count() >= WAITING {
@@ -182,14 +199,14 @@ fn propose(visit: &Visit, partner: &Partner, zoning: Zoning, values: &mut Value)
         partner: partner.name.clone(),
         user: visit.login()?.user.name.to_string(),
         sent: visit.now().to_string(),
-        is_private: visit.field("use") == "private",
+        is_private: wanted == "private",
         drawing,
         zone,
         state: State::Waiting,
         reason: String::new(),
     };
     request.store(instance)?;
-    Ok(true)
+    Ok(request.zone)
 }
 
 /// The outline of the form, or else its circle around a postcode or a place.
@@ -203,16 +220,23 @@ fn drawing(visit: &Visit) -> Option<Drawing> {
     Some(Drawing::Circle { centre, metres })
 }
 
-/// A zone with its map.
-fn preview(gazetteer: &Gazetteer, zone: &Fitted) -> Value {
+fn own_zone(gazetteer: &Gazetteer, zone: &Fitted) -> OwnZone {
     let sectors =
         zone.sectors.iter().filter_map(|it| gazetteer.geography.position(Level::Sector, it));
-    let mut map = Map::of(Level::District, &[], Vec::new());
-    map.add_zone(gazetteer, &OwnZone::of(zone.name.clone(), None, sectors), None);
+    OwnZone::of(zone.name.clone(), None, sectors)
+}
+
+/// A zone with its map, and its size beside that of its outline.
+fn preview(gazetteer: &Gazetteer, zone: &Fitted) -> Value {
+    let (mut map, counted) = (Map::of(Level::District, &[], Vec::new()), own_zone(gazetteer, zone));
+    let size =
+        |rings: &[Ring]| json!({ "km2": ground::area_km2(rings), "km": ground::length_km(rings) });
+    map.add_zone(gazetteer, &counted, None);
     map.drawn.clone_from(&zone.outline);
     map.around = zone.outline.iter().flatten().next().copied();
     json!({
         "name": zone.name, "sectors": zone.sectors, "residents": zone.residents, "covered": zone.covered,
+        "drawn": size(&zone.outline), "counted": size(&ground::of_zone(&gazetteer.geography, &counted)),
         "map": map.shown(gazetteer),
     })
 }

@@ -1,5 +1,7 @@
 //! The one search box, for places, own zones and websites; and without a search, where to begin.
 
+use std::collections::BTreeSet;
+
 use axum::Extension;
 use axum::response::Response;
 use engine::run::Places;
@@ -10,7 +12,8 @@ use serde_json::{Value, json};
 
 use super::{place, site};
 use crate::brief::{self, Brief, Form, Panel, Question, Shelf, Subject};
-use crate::find::{districts, places, sites, zones};
+use crate::find::{districts, is_agreed, places, site_of_address, sites, zones};
+use crate::gazetteer::{Found, plain};
 use crate::map::Map;
 use crate::page::Answer;
 use crate::visit::Visiting;
@@ -31,18 +34,60 @@ fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
         own.map(|it| json!(shelf.label(key, &it.1))).collect()
     };
     let has_web = shelf.source.products.iter().any(|it| it.product.contains("web"));
-    let sites = sites(shelf, q).into_iter().filter(|_| has_web && partner.authority.is_none());
-    let sites =
-        sites.take(LISTED).map(|it| json!({ "domain": it.domain, "category": it.category }));
+    let (sites, sees_sites) = (sites(shelf, q), has_web && partner.authority.is_none());
+    let is_named =
+        |category: &&String| has_web && plain(q).len() > 2 && plain(category).contains(&plain(q));
+    let categories: BTreeSet<&String> =
+        sites.iter().map(|it| &it.category).filter(is_named).collect();
+    let site_barred = if site_of_address(shelf, q).is_some_and(|it| it.sensitive) {
+        Some("sensitive")
+    } else {
+        // A town's name is often part of a site's, which whoever finds the town need not hear.
+        let reason = if partner.authority.is_some() { "authority_site" } else { "no_web" };
+        (!sees_sites && !sites.is_empty() && places.is_empty()).then_some(reason)
+    };
+    let barred: Vec<&str> = why_place_is_barred(shelf, q).into_iter().chain(site_barred).collect();
+    let sites = sites.into_iter().filter(|_| sees_sites);
+    let sites = sites
+        .take(LISTED)
+        .map(|it| json!({ "domain": it.domain, "label": it.label, "category": it.category }));
     let levels = [Level::District, Level::Lad].map(|it| visit.portal.gazetteer.level(it));
     let values = json!({
         "q": q, "count": districts.len(), "found": districts.iter().take(LISTED).collect::<Vec<_>>(),
         "zones": labels(Dimension::Zone), "lads": labels(Dimension::PresentLad), "sites": sites.collect::<Vec<_>>(),
         "levels": levels, "credit": reference::TOWNS_ATTRIBUTION, "areas": partner.places.as_ref().map(Places::codes),
-        "has_products": !shelf.source.products.is_empty(),
+        "barred": barred, "categories": categories, "has_products": !shelf.source.products.is_empty(),
     });
     let panels = if q.is_empty() { overview(shelf, &zones)? } else { Vec::new() };
     Ok(Some(Brief { template: "places.html", values, figures: Vec::new(), panels }))
+}
+
+/// The text that says why a place that exists is not among the results. It rests on public lists and the reader's own agreement.
+fn why_place_is_barred(shelf: &Shelf<'_>, text: &str) -> Option<&'static str> {
+    let (gazetteer, partner) = (&shelf.visit.portal.gazetteer, &shelf.source.partner);
+    let found = gazetteer.search_everywhere(text);
+    let covered = || found.iter().map(|it| it.entry).filter(|it| it.is_covered);
+    let is_seen_lad = |code: &str| is_agreed(partner, Dimension::PresentLad, code);
+    if found.is_empty()
+        || covered().any(|it| is_agreed(partner, Dimension::PresentIn, &it.code))
+        || gazetteer.authorities(text).into_iter().any(is_seen_lad)
+    {
+        None
+    } else if covered().next().is_none() {
+        // A few letters are part of some place's name anywhere; `sky` is no search for Skye.
+        let is_meant = |it: &Found<'_>| {
+            it.has_postcode
+                || it.town.is_some()
+                || [&it.entry.code, &it.entry.name].iter().any(|it| plain(it) == plain(text))
+        };
+        found.iter().any(is_meant).then_some("not_covered")
+    } else if partner.authority.is_some()
+        && covered().filter_map(|it| it.within(Level::Lad)).any(is_seen_lad)
+    {
+        Some("authority")
+    } else {
+        Some("not_agreed")
+    }
 }
 
 /// All places on a map, the busiest of them, and the largest websites.

@@ -6,7 +6,6 @@ use axum::Extension;
 use axum::response::Response;
 use error::Result;
 use publication::dimension::Dimension;
-use reference::Site;
 use serde_json::json;
 
 use super::place::{changes, figures};
@@ -67,11 +66,11 @@ pub async fn show(Extension(visit): Visiting) -> Answer<Response> {
     brief::answer(&visit, describe).await
 }
 
-fn subject(shelf: &Shelf<'_>, site: &Site) -> Subject {
+pub fn subject(shelf: &Shelf<'_>, domain: &str, category: &str) -> Subject {
+    let anchors = [(Dimension::Site, domain, false), (Dimension::Category, category, true)];
     let anchors =
-        [(Dimension::Site, &site.domain, false), (Dimension::Category, &site.category, true)];
-    let anchors = anchors.map(|(key, code, is_wider)| Anchor { key, code: code.clone(), is_wider });
-    Subject { label: shelf.label(Dimension::Site, &site.domain), anchors: anchors.into() }
+        anchors.map(|(key, code, is_wider)| Anchor { key, code: code.to_owned(), is_wider });
+    Subject { label: shelf.label(Dimension::Site, domain), anchors: anchors.into() }
 }
 
 fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
@@ -79,8 +78,10 @@ fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
     let Some(site) = find::sites(shelf, domain).into_iter().find(|it| it.domain == domain) else {
         return Ok(None);
     };
-    let sites = [site].into_iter().chain(find::sites(shelf, typed).first().copied());
-    let subjects: Vec<Subject> = sites.map(|it| subject(shelf, it)).collect();
+    let sites: Vec<_> =
+        [site].into_iter().chain(find::sites(shelf, typed).first().copied()).collect();
+    let subjects: Vec<Subject> =
+        sites.iter().map(|it| subject(shelf, &it.domain, &it.category)).collect();
     let (figures, cuts) = figures(shelf, &FIGURES, &subjects)?;
     let mut answers = Vec::new();
     for question in &PANELS {
@@ -97,7 +98,7 @@ fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
     let values = json!({
         "kind": "site", "path": "/site", "own": ["domain", domain], "vs": typed, "lacking": lacking,
         "subjects": subjects.iter().map(|it| &it.label).collect::<Vec<_>>(), "changes": changes(shelf, &cuts)?,
-        "category": site.category,
+        "category": site.category, "rivals": super::audience::ranking::rivals(shelf, &sites)?,
     });
     Ok(Some(Brief { template: "brief.html", values, figures, panels }))
 }
@@ -112,7 +113,7 @@ fn map(shelf: &Shelf<'_>, subject: &[Subject]) -> Result<Option<Panel>> {
 }
 
 /// The list and the members of a combination, such as `news: bbc.co.uk + sky.com`.
-fn members(combination: &str) -> (&str, Vec<&str>) {
+pub fn members(combination: &str) -> (&str, Vec<&str>) {
     let (list, members) = combination.split_once(": ").unwrap_or_default();
     (list, members.split(" + ").collect())
 }

@@ -47,6 +47,9 @@ pub struct Serve {
     /// A folder that `quorate-twin` wrote; the portal offers buyers a sample of its synthetic people.
     #[arg(long, value_name = "FOLDER")]
     twin: Option<PathBuf>,
+    /// A PMTiles file with the streets that the portal's maps show (docs/maps.md).
+    #[arg(long, value_name = "FILE")]
+    map: Option<PathBuf>,
     /// Log the outcome of each statement, and each start and stop, as JSON lines on standard error.
     #[arg(long)]
     log: bool,
@@ -82,6 +85,7 @@ impl Serve {
             tls_key: None,
             oidc: None,
             twin,
+            map: None,
             log: false,
             demo: Some(demo),
         }
@@ -199,10 +203,8 @@ impl Serve {
         }
         if let Some(at) = self.http.0 {
             let options = self.portal(tls.is_some());
-            let (pages, flag) = match demo {
-                Some(demo) => (portal::routes_of_demo(service, options, demo)?, "--port"),
-                None => (portal::routes(service, options)?, "--http"),
-            };
+            let flag = if demo.is_some() { "--port" } else { "--http" };
+            let pages = portal::routes_with_map(service, options, demo, self.map.as_deref())?;
             let pages = portal::with_zones(pages, portal::Zoning(super::zones::of_portal));
             let (port, at) = taken(at, flag)?;
             let scheme = if tls.is_some() { "https" } else { "http" };

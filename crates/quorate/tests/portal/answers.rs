@@ -48,10 +48,7 @@ pub fn an_area_becomes_a_zone_only_when_an_officer_approves(served: &Served) {
     let [mut bea, mut ian, mut olu] = ["bea", "ian", "olu"].map(|it| served.signed_in(it));
     let square = "POLYGON((-6.45 58.18, -6.30 58.18, -6.30 58.25, -6.45 58.25, -6.45 58.18))";
     let send = |browser: &mut Browser<'_>, name, shape, step| {
-        browser.submit(
-            "/area",
-            &[("name", name), ("shape", shape), ("use", "private"), ("step", step)],
-        )
+        browser.submit("/area", &[("name", name), ("shape", shape), ("step", step)])
     };
     let crossed = "POLYGON((-6.45 58.18, -6.30 58.25, -6.30 58.18, -6.45 58.25, -6.45 58.18))";
     for (reply, said) in [
@@ -67,7 +64,13 @@ pub fn an_area_becomes_a_zone_only_when_an_officer_approves(served: &Served) {
     ] {
         assert!(reply.status == 400 && reply.body.contains(said), "{said}");
     }
-    assert!(send(&mut bea, "Harbour", square, "").body.contains("HS1 2"));
+    // 8.8 km by 7.8 km, with the published figure of its district.
+    let preview = send(&mut bea, "Harbour", square, "").body;
+    for said in
+        ["HS1 2", "<b>68 km²", "The counted area is", "It is private", "Your area lies here"]
+    {
+        assert!(preview.contains(said), "{said}");
+    }
     assert!(olu.get("/areas").body.contains("No area waits"));
 
     let decide = |olu: &mut Browser<'_>, page: &str, step, password| {
@@ -79,6 +82,8 @@ pub fn an_area_becomes_a_zone_only_when_an_officer_approves(served: &Served) {
         .status
     };
     assert_eq!(send(&mut bea, "Harbour", square, "send").status, 303);
+    assert!(bea.get("/area?request=Harbour").body.contains("HS1 2"));
+    assert!(!ian.get("/area?request=Harbour").body.contains("HS1 2"));
     let first = olu.get("/areas").body;
     assert_eq!(decide(&mut olu, &first, "decline", PASSWORD), 303);
     assert!(bea.get("/area").body.contains("<q>too wide</q>"));

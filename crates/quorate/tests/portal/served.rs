@@ -180,7 +180,7 @@ fn write_raw(folder: &Path, (day, instant): (&str, u64), present: usize) {
     }
 }
 
-fn edit(file: &Path, old: &str, new: &str) {
+pub fn edit(file: &Path, old: &str, new: &str) {
     let text = fs::read_to_string(file).unwrap();
     assert!(text.contains(old), "{old}");
     fs::write(file, text.replace(old, new)).unwrap();

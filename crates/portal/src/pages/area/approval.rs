@@ -14,6 +14,7 @@ use vault::instance::Instance;
 
 use super::request::{Request, State};
 use super::{Wish, Zoning, preview};
+use crate::door::{self, Demo};
 use crate::page::{Answer, Page, Refusal};
 use crate::visit::{Visit, Visiting};
 
@@ -45,7 +46,9 @@ async fn page(visit: &Arc<Visit>) -> Answer {
             })
         };
         let shown = all.iter().find(|it| it.digest() == visit.field("id")).or(all.first());
+        let is_guest = visit.login.as_ref().is_some_and(|it| Demo::USERS.contains(&it.user.name.as_str()));
         Ok(json!({
+            "demo_password": door::near(visit).filter(|_| is_guest).map(|it| &it.password),
             "requests": all.iter().map(listed).collect::<Vec<_>>(), "request": shown.map(listed),
             "preview": shown.map(|it| preview(gazetteer, &it.zone)), "level": gazetteer.level(Level::Sector),
             "done": (["approve", "decline"].into_iter().find(|it| *it == visit.field("done"))), "reason": visit.field("reason"),

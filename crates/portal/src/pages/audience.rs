@@ -1,0 +1,180 @@
+//! A media planner's pages: the sites and apps of an audience, and the joint reach of a few of them.
+//!
+//! 1. The form's choices become a [`Target`].
+//! 2. `released` looks for its figures in the reader's releases.
+//! 3. What they lack becomes a statement, which `question` prices and asks as the console would.
+//!
+//! Everything here is calculated from published numbers, so it spends no budget of its own.
+
+pub mod joint;
+mod question;
+pub mod ranking;
+pub mod released;
+mod sheet;
+pub mod target;
+
+use std::sync::Arc;
+
+use axum::http::Method;
+use axum::response::{IntoResponse, Redirect, Response};
+use publication::Ratio;
+use serde::Serialize;
+use serde_json::{Value, json};
+
+use self::question::{Counts, Outcome, Statement};
+use self::target::Target;
+use crate::brief::{Brief, Shelf};
+use crate::cells::Cell;
+use crate::page::{Answer, Page, Refusal};
+use crate::source;
+use crate::visit::{Visit, address};
+
+/// A site, a category or a set of sites, with those of its figures that are published.
+#[derive(Clone, Default, Serialize)]
+pub struct Row {
+    pub code: String,
+    /// A site's name and its category.
+    name: String,
+    category: String,
+    people: Option<Cell>,
+    /// The percentage of the audience's web users who used it.
+    reach: Option<Cell>,
+    /// 100 times that, over its reach among everybody.
+    index: Option<Cell>,
+    /// Of one user, on all loaded days together.
+    minutes: Option<Cell>,
+    visits: Option<Cell>,
+    /// How its people differ from the month before.
+    change: Value,
+}
+
+impl Row {
+    fn of(visit: &Visit, code: &str) -> Self {
+        let list = &visit.portal.service.run().policy.sites;
+        let site = list.site_of(code).and_then(|it| list.site(it)).filter(|it| it.domain == code);
+        let (name, category) =
+            site.map(|it| (it.label.clone(), it.category.clone())).unwrap_or_default();
+        Self { code: code.to_owned(), name, category, ..Self::default() }
+    }
+}
+
+/// What the releases say for a page.
+struct Draft {
+    template: &'static str,
+    path: &'static str,
+    /// The choices besides the audience, as the page's address has them.
+    fields: Vec<(&'static str, String)>,
+    values: Value,
+    rows: Vec<Row>,
+    /// The rows of everybody, on which indices rest.
+    everybody: Vec<Row>,
+    /// The question for what is missing.
+    statement: Option<Statement>,
+}
+
+/// Shows a page, saves its table, or pays for its question. `finish` completes the draft, with the answer if there is one.
+async fn answer(
+    visit: &Arc<Visit>,
+    method: &Method,
+    draft: fn(&Shelf<'_>, &Target) -> error::Result<Draft>,
+    finish: fn(&Visit, &mut Draft, Option<&Counts>),
+) -> Answer<Response> {
+    let drafted = source::reading(visit, move |visit, source| {
+        let shelf = Shelf::new(visit, source);
+        let Some(target) = Target::of(&shelf) else { return Ok(None) };
+        let (mut draft, figures) = (draft(&shelf, &target)?, released::sources(&shelf)?);
+        let is_download = source.is_recorded && !visit.field("csv").is_empty();
+        for origin in figures.iter().flat_map(crate::brief::Panel::origins).filter(|_| is_download)
+        {
+            visit.portal.service.run().download_rows(&source.partner, &origin.id)?;
+        }
+        draft.values["target"] = target.shown(&shelf);
+        draft.fields.extend(target::FIELDS.map(|name| (name, visit.field(name).to_owned())));
+        draft.fields.retain(|(_, value)| !value.is_empty());
+        draft.values =
+            Brief { template: draft.template, values: draft.values, figures, panels: Vec::new() }
+                .page(&shelf)
+                .values;
+        Ok(Some(draft))
+    });
+    let unknown = || Refusal::of(axum::http::StatusCode::BAD_REQUEST, "audience.unknown_choice");
+    let mut draft = drafted.await?.ok_or_else(unknown)?;
+    let own_address =
+        address(draft.path, draft.fields.iter().map(|(name, value)| (*name, value.as_str())));
+    let (mut refusal, mut outcome) = (None, Outcome::default());
+    if let Some(statement) = &draft.statement {
+        // Only a form of this server spends budget; a link never does.
+        if method == Method::POST {
+            match statement.pay(visit).await {
+                Ok(()) => return Ok(Redirect::to(&own_address).into_response()),
+                Err(cause) => refusal = Some(cause),
+            }
+        }
+        outcome = statement.look_up(visit).await?;
+    }
+    finish(visit, &mut draft, outcome.counts.as_ref());
+    let Draft { template, path, fields, mut values, rows, .. } = draft;
+    values["is_answered"] = json!(outcome.counts.is_some());
+    if !visit.field("csv").is_empty() {
+        return sheet::download(visit, &values, &rows);
+    }
+    values["form"] = json!({ "path": path, "fields": fields, "address": own_address });
+    (values["offer"], values["listed"]) =
+        (outcome.offer, json!(crate::pages::shown::paged(visit, &rows)));
+    let page = Page::new(template, values);
+    Ok(match refusal {
+        Some(refusal) => page.refusing(refusal)?.into_response(),
+        None => page.into_response(),
+    })
+}
+
+/// A published number with its interval.
+fn ratio(cell: &Cell) -> Option<Ratio> {
+    Some(Ratio { value: cell.value?, lo: cell.lo, hi: cell.hi })
+}
+
+fn cell(Ratio { value, lo, hi }: Ratio) -> Cell {
+    Cell { value: Some(value), lo, hi, ..Cell::default() }
+}
+
+/// The percentage of a part in a whole. Like a release, it is silent if the rest may be fewer people than the floor:
+/// "100 %" would tell of each member of an audience what they use.
+fn reach(part: Ratio, whole: Ratio, floor: f64) -> Option<Cell> {
+    let noise = (whole.value - whole.lo).hypot(part.value - part.lo);
+    let share = part.over(whole).filter(|_| whole.value - part.value - noise >= floor)?;
+    Some(Cell { decimals: 1, ..cell(share.at_most(1.0).times(100.0)) })
+}
+
+fn floor(visit: &Visit) -> f64 {
+    visit.portal.service.run().policy.floor.people().into()
+}
+
+/// Gives rows the index of their reach, and everybody's time spent unless the audience's own was measured.
+fn compare(rows: &mut [Row], everybody: &[Row], has_own_time: bool) {
+    let everybody: std::collections::BTreeMap<&str, &Row> =
+        everybody.iter().map(|it| (it.code.as_str(), it)).collect();
+    for row in rows {
+        let Some(all) = everybody.get(row.code.as_str()) else { continue };
+        let index = || ratio(row.reach.as_ref()?)?.over(ratio(all.reach.as_ref()?)?);
+        row.index = row.index.take().or_else(|| index().map(|it| cell(it.times(100.0))));
+        if !has_own_time {
+            (row.minutes, row.visits) = (all.minutes.clone(), all.visits.clone());
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_reach_is_withheld_when_fewer_than_the_floor_may_be_left() {
+        let within = |value: f64, half: f64| Ratio { value, lo: value - half, hi: value + half };
+        let of =
+            |part| reach(within(part, 30.0), within(1_000.0, 40.0), 50.0).and_then(|it| it.value);
+        assert_eq!(
+            [of(250.0), of(900.0), of(901.0), of(1_020.0)],
+            [Some(25.0), Some(90.0), None, None]
+        );
+    }
+}
