@@ -162,9 +162,14 @@ impl Gazetteer {
 
     /// The same with the districts beyond the operator's coverage.
     pub fn search_everywhere(&self, text: &str) -> Vec<Found<'_>> {
-        let (wanted, is_postcode) = (plain(text), postcodes::has_inward_part(text));
+        let (wanted, outward, mut sectors) = (plain(text), postcodes::outward_part(text), self.sectors_of(text));
+        let (is_postcode, is_known) = (outward.is_some(), !sectors.is_empty());
+        // New sectors, and those of large offices, are on no list.
+        if let Some(outward) = outward.filter(|_| !is_known) {
+            sectors = self.sectors_of(&outward);
+        }
         let mut postcodes = BTreeMap::<u16, usize>::new();
-        for sector in self.sectors_of(text) {
+        for sector in sectors {
             *postcodes.entry(sector.district).or_default() += 1;
         }
         // The best town of each district: whether it has another name than the text, and its rank by size.
@@ -213,7 +218,7 @@ impl Gazetteer {
                 entry,
                 town: towns.get(&at).map(|it| it.1),
                 road: road(at),
-                has_postcode: postcodes.contains_key(&at)
+                has_postcode: is_known && postcodes.contains_key(&at)
                     && (is_postcode || plain(&entry.code) != wanted),
             })
             .collect()
@@ -326,7 +331,7 @@ mod tests {
             ("SG111", "SG11"),
             ("SG11 1AA", "SG11"),
             ("EC1A 1", "EC1A"),
-            ("SG1 8", ""),
+            ("SG1 8", "SG1"),
             ("ß1 1é", ""),
             ("Atlantis", ""),
             (" ", ""),

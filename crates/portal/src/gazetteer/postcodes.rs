@@ -45,9 +45,9 @@ impl British {
     }
 }
 
-/// Whether a text is a British postcode or sector, and so not the code of a district with a blank in it.
-pub fn has_inward_part(text: &str) -> bool {
-    British::read(text).is_some_and(|it| !it.inward.is_empty())
+/// The postcode district of a British postcode or sector.
+pub fn outward_part(text: &str) -> Option<String> {
+    British::read(text).filter(|it| !it.inward.is_empty()).map(|it| it.outward)
 }
 
 impl Postcodes {

@@ -8,7 +8,7 @@ use tempfile::TempDir;
 
 use crate::served::{Browser, MARKUP, PASSWORD, SERVE, Served, edit, encoded, run};
 
-const PEOPLE: u32 = 8_400;
+const PEOPLE: u32 = 16_800;
 
 /// Five standard deviations at the accuracy that is asked for: a 95 % interval would fail by chance.
 const NOISE: f64 = 50.0;
@@ -18,7 +18,7 @@ const fn is_woman(who: u32) -> bool {
 }
 
 const fn age(who: u32) -> u32 {
-    30 + 10 * (who % 3)
+    20 + 10 * (who % 7)
 }
 
 const fn is_young_woman(who: u32) -> bool {
@@ -28,7 +28,7 @@ const fn is_young_woman(who: u32) -> bool {
 fn uses(who: u32, site: &str) -> bool {
     match site {
         "tesco.com" => who % 5 < if is_young_woman(who) { 3 } else { 1 },
-        "sainsburys.co.uk" => who % 7 < 3,
+        "sainsburys.co.uk" => who % 3 == 1,
         _ => true,
     }
 }
@@ -72,9 +72,9 @@ fn answers(served: &Served) -> usize {
 fn released_age_bands_add_up(served: &Served) {
     let tesco =
         row(&mut served.signed_in("bea"), "/audience?youngest=25-34&oldest=35-44", "tesco.com");
-    assert_near(&tesco, "people", count(|it| age(it) < 45 && uses(it, "tesco.com")), NOISE);
+    assert_near(&tesco, "people", count(|it| (25..45).contains(&age(it)) && uses(it, "tesco.com")), NOISE);
     assert_near(&tesco, "reach_percent", 30.0, 1.5);
-    assert_near(&tesco, "index", 112.5, 6.0);
+    assert_near(&tesco, "index", 131.25, 6.0);
 }
 
 fn a_crossing_is_priced_and_then_free(served: &Served) {
@@ -95,7 +95,7 @@ fn a_crossing_is_priced_and_then_free(served: &Served) {
     let (paid, tesco) = (answers(served), row(&mut ada, address, "tesco.com"));
     assert_near(&tesco, "people", count(|it| is_young_woman(it) && uses(it, "tesco.com")), NOISE);
     assert_near(&tesco, "reach_percent", 60.0, 5.0);
-    assert_near(&tesco, "index", 225.0, 20.0);
+    assert_near(&tesco, "index", 262.5, 25.0);
     assert_near(&tesco, "minutes_per_user", 10.0, 2.0);
     assert_eq!(row(&mut ada, address, "bbc.co.uk")["reach_percent"], "", "all of them use it");
     assert_eq!((row(&mut ada, address, "tesco.com"), answers(served)), (tesco, paid));

@@ -135,7 +135,12 @@ fn parts(
 /// errs alike in all, so the ends of their ranges add up.
 pub fn sum(cells: &[Cell]) -> Option<Cell> {
     let largest = cells.iter().max_by(|one, other| one.hi.total_cmp(&other.hi))?;
-    let total = Ratio::sum(cells.iter().map(ratio).collect::<Option<Vec<_>>>()?);
+    let parts = cells.iter().map(ratio).collect::<Option<Vec<_>>>()?;
+    let value: f64 = parts.iter().map(|it| it.value).sum();
+    // The lower side of an interval is noise alone; the upper one also allows for clipping, which never cancels.
+    let noise = parts.iter().map(|it| it.value - it.lo).fold(0.0, f64::hypot);
+    let clipped: f64 = parts.iter().map(|it| it.hi + it.lo - 2.0 * it.value).sum();
+    let total = Ratio { value, lo: value - noise, hi: value + noise + clipped };
     let ends = || cells.iter().map(Cell::ends);
     let range = largest
         .range
