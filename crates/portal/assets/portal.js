@@ -30,12 +30,14 @@ function fold(page) {
 }
 
 function replace(page) {
+  const focused = document.activeElement?.id;
   fold(page);
   for (const part of document.querySelectorAll("[data-part]")) {
     const next = page.getElementById(part.id);
     for (const it of part.querySelectorAll("details[id]")) page.getElementById(it.id)?.toggleAttribute("open", it.open);
     if (next) part.replaceWith(next);
   }
+  if (focused) document.getElementById(focused)?.focus({ preventScroll: true });
   document.getElementById("status").textContent = document.querySelector("[data-say]")?.textContent ?? "";
   document.dispatchEvent(new Event("updated"));
 }

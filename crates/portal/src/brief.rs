@@ -15,9 +15,9 @@ use error::Result;
 use publication::{MISSING, Manifest};
 use serde_json::{Value, json};
 
-pub use self::panel::{Form, Label, Panel};
-pub use self::shelf::{Anchor, Cut, Question, Shelf, Subject};
-pub use self::trend::are_comparable;
+pub use self::panel::{Form, Label, Panel, Series, hidden};
+pub use self::shelf::{Anchor, Cut, Question, Shelf, Subject, origin};
+pub use self::trend::{are_comparable, obstacle};
 use crate::page::{Answer, CSV, Page, Refusal, attachment};
 use crate::pages::shown;
 use crate::source;
@@ -68,6 +68,9 @@ pub async fn answer(
 }
 
 impl Brief {
+/// Whether it has the table that a request names.
+pub fn has(&self, id: &str) -> bool { self.all().any(|it| it.id == id) }
+
     fn all(&self) -> impl Iterator<Item = &Panel> {
         self.figures.iter().chain(&self.panels)
     }
@@ -116,11 +119,12 @@ impl Brief {
         let measures = |what| releases.iter().any(|it| it.snapshot.contains(what));
         let notes = [
             ("phones", self.all().any(|it| it.words == "phones")),
+("visitors", self.all().any(|it| it.words == "non_residents")),
             ("range", cells().any(|it| it.value.is_some())),
             ("inferred", measures("stays")),
             ("web", measures("web")),
             ("consent", counts("population_web")),
-            ("index", cells().any(|it| it.index.is_some())),
+            (if self.all().any(|it| it.measure == "visitor_share") { "visitor_index" } else { "index" }, cells().any(|it| it.index.is_some())),
             ("gender", self.all().any(|it| it.by == "gender_plus")),
             ("hidden", cells().any(|it| it.value.is_none() && it.status != MISSING)),
             ("outage", cells().any(|it| it.outage.is_some())),

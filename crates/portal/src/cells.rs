@@ -3,6 +3,9 @@
 //! Pages know no product's layout: a table with a place and an hour gets a map with time, whatever it is called.
 //! The rows are those that the gate gives to the caller; this module only selects among them.
 
+mod arithmetic;
+mod rounding;
+
 use arrow::array::{Array, ArrayRef, AsArray, Float64Array, RecordBatch};
 use arrow::compute::cast;
 use arrow::datatypes::{DataType, Float64Type};
@@ -11,6 +14,9 @@ use publication::dimension::Dimension;
 use publication::{ALL, HIDDEN, MISSING, Measure, OUTAGE, PLACE_ERROR, RANGE_ENDS};
 use query::Table;
 use serde::Serialize;
+
+pub use self::arithmetic::Partition;
+pub use self::rounding::Precision;
 
 /// The measure that every table has.
 const PEOPLE: &str = "people";
@@ -48,6 +54,13 @@ impl Cell {
     /// Its range, or else its interval; a lower bound has no upper end.
     pub fn ends(&self) -> (f64, Option<f64>) {
         self.range.unwrap_or((self.lo, Some(self.hi)))
+    }
+
+    /// The same with its number and range as pages print them.
+    pub fn rounded(&self) -> Self {
+        let Some(value) = self.value else { return self.clone() };
+        let precision = Precision::of(value, self.ends(), self.decimals);
+        Self { value: Some(precision.nearest(value)), range: Some(precision.outwards(self.ends())), ..self.clone() }
     }
 }
 

@@ -37,6 +37,11 @@ impl Change {
         let (value, half) = (new - old, noise.hypot(method).ceil());
         Some(Self { before: old, value, lo: (value - half).max(-old), hi: value + half })
     }
+
+    /// Whether one place clearly has more than another. Two places do not share the method's error as two months do.
+    pub fn is_clearly_larger(one: &Cell, other: &Cell) -> bool {
+        one.ranged().zip(other.ranged()).is_some_and(|(one, other)| one.value - other.value > (one.value - one.lo).hypot(other.hi - other.value))
+    }
 }
 
 #[cfg(test)]

@@ -61,7 +61,7 @@ pub struct Series {
     pub part: Option<Label>,
     /// The values of the table's other keys.
     pub at: Vec<Label>,
-    /// One, or one for each cell.
+    /// One, or one for each month that its cells are dated in.
     pub origins: Vec<Origin>,
     /// One for each row of the panel.
     pub cells: Vec<Cell>,
@@ -156,9 +156,9 @@ impl Panel {
         let mut lines = Vec::new();
         for series in &self.series {
             let is_dated =
-                |origin: &&Origin, row: &Label| self.by != "month" || origin.month == row.code;
+                |origin: &&Origin, cell: &Cell| (series.origins.len() == 1 && self.by != "month") || cell.code.starts_with(&origin.month);
             for (row, cell) in self.rows.iter().zip(&series.cells) {
-                let Some(origin) = series.origins.iter().find(|it| is_dated(it, row)) else {
+                let Some(origin) = series.origins.iter().find(|it| is_dated(it, cell)) else {
                     continue;
                 };
                 let own = Some(row).filter(|_| !["", "month"].contains(&self.by));
@@ -206,7 +206,8 @@ impl Panel {
         };
         let (least, most) = cell.ends();
         let measure = match self.measure {
-            "rows" => if self.words == "flow" { "trips" } else { "people" }.to_owned(),
+            "rows" => match self.words { "flow" => "trips", "measure" => "stays", _ => "people" }.to_owned(),
+"average_day" if self.words == "flow" => "trips_a_day".to_owned(),
             other if cell.decimals > 0 => format!("{other}_percent"),
             other => other.to_owned(),
         };

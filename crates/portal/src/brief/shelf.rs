@@ -2,7 +2,7 @@
 
 use std::cell::RefCell;
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use error::Result;
 use publication::dimension::{Dimension, dayparts};
@@ -269,10 +269,8 @@ impl<'page> Shelf<'page> {
         } else {
             // Two subjects may lie in the same larger one.
             let same = |it: &Cut<'_>| it.anchor.filter(|it| it.is_wider).map(|it| it.code.clone());
-            let is_new = |it: &&(usize, Cut<'_>)| {
-                it.0 == cuts[0].0 || same(first).is_none() || same(&it.1) != same(first)
-            };
-            for (subject, cut) in cuts.iter().filter(is_new) {
+let mut wider = BTreeSet::new();
+for (subject, cut) in cuts.iter().filter(|(_, cut)| same(cut).is_none_or(|code| wider.insert(code))) {
                 self.add(&mut panel, cut.by, self.series(*subject, cut));
             }
         }
@@ -316,12 +314,18 @@ impl<'page> Shelf<'page> {
                 None => self.label(key, code),
             }
         };
+let mut at: Vec<Label> = cut.fixed().into_iter().map(told).collect();
+let is_timed = |key: &Dimension| [Dimension::Hour, Dimension::Daypart].contains(key);
+if shown::is_instant(&cut.release.product) && !cut.table.keys.iter().any(is_timed) {
+// And that of a whole day is counted at 13:00.
+at.push(self.label(Dimension::Hour, "13"));
+}
         Series {
             subject,
             about: cut.anchor.map(|it| self.label(it.key, &it.code)),
             is_wider: cut.anchor.is_some_and(|it| it.is_wider),
             part: None,
-            at: cut.fixed().into_iter().map(told).collect(),
+            at,
             origins: vec![origin(cut.release, cut.measure)],
             cells: cut.cells.clone(),
         }

@@ -21,7 +21,7 @@ pub fn are_comparable(one: &Manifest, other: &Manifest) -> bool {
 }
 
 /// The text that says why two releases cannot be compared.
-fn obstacle(now: &Manifest, before: &Manifest) -> Option<&'static str> {
+pub fn obstacle(now: &Manifest, before: &Manifest) -> Option<&'static str> {
     let obstacles = [
         ("other_method", now.method_change(before).is_some()),
         ("other_sites", now.counts_other_visits(before)),

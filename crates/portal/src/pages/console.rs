@@ -33,7 +33,7 @@ pub fn asker(visit: &Visit) -> Answer<Asker> {
     Ok(Asker { intervals: true, ..login.clone().asker(Database::Protected, purpose) })
 }
 
-fn purposes(visit: &Visit) -> Vec<String> {
+pub fn purposes(visit: &Visit) -> Vec<String> {
     let agreement = visit.login.as_ref().and_then(|it| visit.portal.service.agreement(&it.user));
     agreement.map(|it| it.purposes).unwrap_or_default()
 }

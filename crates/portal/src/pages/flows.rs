@@ -1,4 +1,6 @@
-//! Flows between places: the largest on a map and in a list, and a matrix of the busiest places, by time of day.
+//! Flows between places: the largest on a map and in a list, and a matrix of the busiest places, by time and purpose.
+
+mod checks;
 
 use std::collections::BTreeMap;
 
@@ -28,6 +30,9 @@ const KINDS: [(&str, Dimension, Dimension); 4] = [
     ("commuting", Dimension::NightHomeLad, Dimension::WorkplaceLad),
 ];
 
+/// The keys that may divide flows.
+const SLICED_BY: [Dimension; 3] = [Dimension::DayType, Dimension::Daypart, Dimension::Purpose];
+
 /// The most flows on a map, and in its file.
 const DRAWN: usize = 200;
 
@@ -39,8 +44,15 @@ struct Offer<'page> {
     release: &'page Manifest,
     ends: (Dimension, Dimension),
     level: Level,
-    /// Each time, with its table and its key; the empty one is any time.
-    times: Vec<(String, Table, Option<Dimension>)>,
+slices: Vec<Slice>,
+}
+
+/// The flows of one time and purpose.
+struct Slice {
+/// Its name in an address, such as `weekday 06-10`; empty for all flows.
+code: String,
+table: Table,
+at: Vec<(Dimension, String)>,
 }
 
 /// The published number of a pair of places; the cell's code is that of the start.
@@ -60,29 +72,34 @@ fn offers<'page>(shelf: &Shelf<'page>) -> Result<Vec<Offer<'page>>> {
         else {
             continue;
         };
-        let mut times = Vec::new();
-        for table in shelf.tables(release)? {
-            let others: Vec<_> =
-                table.keys.iter().copied().filter(|it| ![from, to].contains(it)).collect();
-            let codes = match others[..] {
-                _ if table.keys.len() != others.len() + 2 => continue,
-                [] => vec![String::new()],
-                [key @ (Dimension::Daypart | Dimension::DayType)] => table.values(key)?,
-                _ => continue,
-            };
-            // An agreement may leave out all rows of a table.
-            if table.has("people")? {
-                times.extend(
-                    codes.into_iter().map(|it| (it, table.clone(), others.first().copied())),
-                );
-            }
-        }
-        times.sort_by(|one, other| one.0.cmp(&other.0));
-        if !times.is_empty() {
-            offers.push(Offer { release, ends: (from, to), level, times });
-        }
-    }
-    Ok(offers)
+let mut slices = Vec::new();
+for table in shelf.tables(release)? {
+let ends = table.keys.iter().filter(|it| !SLICED_BY.contains(it));
+// An agreement may leave out all rows of a table.
+if ends.clone().count() == 2 && ends.clone().all(|it| [from, to].contains(it)) && table.has("people")? {
+slices.extend(slices_of(&table)?);
+}
+}
+slices.sort_by_key(|it| (it.at.len(), it.code.clone()));
+if !slices.is_empty() {
+offers.push(Offer { release, ends: (from, to), level, slices });
+}
+}
+Ok(offers)
+}
+
+/// Each combination of the times and purposes that a table has.
+fn slices_of(table: &Table) -> Result<Vec<Slice>> {
+let mut all: Vec<Vec<(Dimension, String)>> = vec![Vec::new()];
+for key in SLICED_BY.into_iter().filter(|it| table.keys.contains(it)) {
+let codes = table.values(key)?;
+all = all.iter().flat_map(|at| codes.iter().map(move |code| [&at[..], &[(key, code.clone())]].concat())).collect();
+}
+let slice = |at: Vec<(Dimension, String)>| {
+let codes: Vec<&str> = at.iter().map(|(_, code)| code.as_str()).collect();
+Slice { code: codes.join(" "), table: table.clone(), at }
+};
+Ok(all.into_iter().map(slice).collect())
 }
 
 /// The published flows, the largest first. They are trips if nine in ten pairs with people have their trips too, and else people:
@@ -93,9 +110,10 @@ fn flows(
     wanted: &query::Wanted<'_>,
 ) -> Result<(&'static str, Vec<Flow>)> {
     let people = cells::pairs(table, ends, "people", wanted)?;
-    let trips = cells::pairs(table, ends, "rows", wanted)?;
+    let counted = if table.has("average_day")? { "average_day" } else { "rows" };
+let trips = cells::pairs(table, ends, counted, wanted)?;
     let is_of_trips = !trips.is_empty() && 10 * trips.len() >= 9 * people.len();
-    let (measure, pairs) = if is_of_trips { ("rows", trips) } else { ("people", people) };
+    let (measure, pairs) = if is_of_trips { (counted, trips) } else { ("people", people) };
     let mut flows: Vec<Flow> = pairs.into_iter().map(|(cell, to)| Flow { cell, to }).collect();
     flows.sort_by(|one, other| other.size().total_cmp(&one.size()));
     Ok((measure, flows))
@@ -121,9 +139,9 @@ fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
     let fitting = || offers.iter().find(|it| within(it.level).is_some());
     let Some(offer) = named.or_else(fitting).or(offers.first()) else { return Ok(Some(brief)) };
     let focus = within(offer.level);
-    let (time, table, key) =
-        offer.times.iter().find(|it| it.0 == visit.field("time")).unwrap_or(&offer.times[0]);
-    let at: Vec<_> = key.iter().map(|it| (*it, time.as_str())).collect();
+let slice = offer.slices.iter().find(|it| it.code == visit.field("time")).unwrap_or(&offer.slices[0]);
+let table = &slice.table;
+let at: Vec<_> = slice.at.iter().map(|(key, code)| (*key, code.as_str())).collect();
     let (measure, flows) = flows(table, offer.ends, &cells::wanted(&at))?;
     let cut = Cut {
         release: offer.release,
@@ -131,7 +149,7 @@ fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
         by: Some(offer.ends.0),
         measure,
         anchor: None,
-        at: key.iter().map(|it| (*it, time.clone())).collect(),
+        at: slice.at.clone(),
         cells: Vec::new(),
     };
     let touches = |it: &&Flow| focus.is_none_or(|own| it.cell.code == own || it.to == own);
@@ -159,10 +177,18 @@ fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
         let link = address("/flows", query.into_iter().filter(|it| !it.1.is_empty()));
         json!({ "product": it.release.product, "level": gazetteer.level(it.level), "link": link, "is_shown": it.ends == offer.ends })
     };
-    let times = offer.times.iter().map(|it| json!({ "key": it.2, "code": it.0 }));
+let times = offer.slices.iter().map(|it| {
+let labels: Vec<Label> = it.at.iter().map(|(key, code)| shelf.label(*key, code)).collect();
+json!({ "code": it.code, "labels": labels })
+});
+let mut checked = None;
+if offer.release.product == "trips" && focus.is_none() {
+brief.panels.extend(checks::panels(shelf, offer.release)?);
+checked = checks::figures(shelf, &cut, &flows)?;
+}
     brief.values = json!({
         "tabs": offers.iter().map(tab).collect::<Vec<_>>(), "kind": offer.ends.0, "product": offer.release.product,
-        "times": times.collect::<Vec<_>>(), "time": time, "place": typed,
+        "times": times.collect::<Vec<_>>(), "time": slice.code, "checks": checked, "place": typed,
         "focus": focus.map(|it| shelf.label(offer.ends.0, it)),
     });
     Ok(Some(brief))
@@ -222,8 +248,8 @@ impl Offer<'_> {
             map.lines.extend(from.zip(to).map(|ends| Line {
                 codes,
                 ends,
-                value: it.size(),
-                range: it.cell.ends(),
+                value: it.cell.rounded().value.unwrap_or_default(),
+                range: it.cell.rounded().ends(),
             }));
         }
         map.chosen = focus.into_iter().map(str::to_owned).collect();

@@ -1,0 +1,102 @@
+//! An event's crowd for an analyst, without SQL: a form, its price, and then the brief.
+//!
+//! An address only ever shows the price. Budget is spent by the button under it, which sends what was priced.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use access::Act;
+use axum::Extension;
+use axum::http::StatusCode;
+use engine::run::of_access;
+use jiff::civil::Date;
+use planning::policy::Within;
+use query::event::{EventRequest, districts_around, like_day, loaded_days};
+use serde_json::{Value, json};
+
+use super::{console, shown};
+use crate::page::{Answer, Page, Refusal};
+use crate::visit::{Visit, Visiting};
+
+/// The fields of the form, each with its default.
+const FIELDS: [(&str, &str); 6] = [("place", ""), ("day", ""), ("from", "19"), ("to", "22"), ("ordinary_day", ""), ("within", "200")];
+
+pub async fn show(Extension(visit): Visiting) -> Answer {
+    page(&visit, false).await
+}
+
+pub async fn ask(Extension(visit): Visiting) -> Answer {
+    page(&visit, true).await
+}
+
+fn field<'visit>(visit: &'visit Visit, name: &str) -> &'visit str {
+    let default = FIELDS.iter().find(|(own, _)| *own == name).map_or("", |(_, default)| default);
+    Some(visit.field(name).trim()).filter(|it| !it.is_empty()).unwrap_or(default)
+}
+
+async fn page(visit: &Arc<Visit>, pays: bool) -> Answer {
+    visit.login()?.user.role.check(Act::Questions).map_err(of_access)?;
+    let (asker, service) = (console::asker(visit)?, visit.portal.service);
+    let known = service.reading(&asker, move |session, _| {
+        // This refuses a partner without questions, before it learns which days are loaded.
+        let remaining = session.remaining()?;
+        let released = session.current(None)?;
+        let has_census = released.iter().filter_map(|it| it.manifests.last()).any(shown::is_weighted);
+        Ok((remaining, loaded_days(service.run().instance)?, has_census))
+    });
+    let (remaining, loaded, has_census) = known.await?;
+    let form: Value = FIELDS.iter().map(|(name, _)| (*name, field(visit, name))).collect();
+    let mut page = Page::new("crowd.html", json!({
+        "form": form, "remaining": remaining, "purpose": asker.purpose, "purposes": console::purposes(visit),
+        "days": loaded.iter().rev().map(Date::to_string).collect::<Vec<_>>(),
+        "accuracies": Within::all().map(Within::people).filter(|it| (50..=500).contains(it)).collect::<Vec<_>>(),
+    }));
+    if field(visit, "place").is_empty() {
+        return Ok(page);
+    }
+    let mut request = match request(visit, &loaded) {
+        Ok(request) => request,
+        Err(text) => return page.refusing(Refusal::of(StatusCode::BAD_REQUEST, text)),
+    };
+    request.is_weighted = has_census;
+    let name = |code| json!({ "code": code, "name": visit.portal.gazetteer.district(code).map(|it| &it.called) });
+    page.values["districts"] = request.districts.iter().map(String::as_str).map(name).collect();
+    page.values["ordinary_day"] = request.ordinary_day.to_string().into();
+    let user = asker.user.name.as_str().to_owned();
+    let outcome = service.reading(&asker, move |_, partner| {
+        Ok(if pays {
+            json!({ "report": request.ask(service.run(), partner, Some(&user))? })
+        } else {
+            json!({ "rho": request.cost_at_most(service.run(), partner)?.rho.to_string() })
+        })
+    });
+    match outcome.await {
+        Ok(outcome) => page.values["outcome"] = outcome,
+        Err(cause) => return page.refusing(cause.into()),
+    }
+    Ok(page)
+}
+
+/// The event of the form, or the text that says what is wrong with it.
+fn request(visit: &Visit, loaded: &BTreeSet<Date>) -> Result<EventRequest, &'static str> {
+    let date = |name| field(visit, name).parse().ok().filter(|it| loaded.contains(it));
+    let hour = |name| field(visit, name).parse().ok().filter(|it: &u8| *it <= 24);
+    let day = date("day").ok_or("crowd.no_day")?;
+    let hours = hour("from").zip(hour("to")).map(|(from, to)| from..to).filter(|it| it.len() >= 2);
+    let mut request = EventRequest::new(venue(visit).ok_or("crowd.no_place")?, day, hours.ok_or("crowd.no_hours")?);
+    let ordinary = if field(visit, "ordinary_day").is_empty() { like_day(loaded, day) } else { date("ordinary_day") };
+    request.ordinary_day = ordinary.filter(|it| *it != day).ok_or("crowd.no_ordinary_day")?;
+    request.within = field(visit, "within").parse().map_err(|_| "crowd.no_accuracy")?;
+    Ok(request)
+}
+
+/// The districts that are listed, or else those around a postcode or a town's centre.
+fn venue(visit: &Visit) -> Option<BTreeSet<String>> {
+    let (gazetteer, typed) = (&visit.portal.gazetteer, field(visit, "place"));
+    let district = |code: &str| gazetteer.district(code).or_else(|| gazetteer.district(&code.to_uppercase()));
+    let listed = typed.split(',').map(|code| district(code.trim()).filter(|it| it.is_covered).map(|it| it.code.clone()));
+    listed.collect::<Option<_>>().or_else(|| {
+        let (lon, lat) = gazetteer.locate(typed)?;
+        districts_around(&gazetteer.geography, lat, lon).ok()
+    })
+}
