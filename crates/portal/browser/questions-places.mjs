@@ -1,0 +1,227 @@
+// What a town centre manager (T), a retailer (R) and a transport planner (P) ask as buyers. questions.mjs runs it.
+
+import assert from "node:assert/strict";
+import { download, drawn, press, rowsOf, says } from "./browser.mjs";
+
+/** The district of the stadium. */
+const PLACE = "LU3";
+
+export const sum = (cells, key = "adults") => cells.reduce((total, it) => total + Number(it[key]), 0);
+export const cell = (page, panel, row, column = 0) => page.locator(`#${panel} tbody tr`).filter({ has: page.locator("th", { hasText: row }) }).locator(".number").nth(column);
+const tile = (page, title) => page.locator(".tile", { hasText: title }).locator("dd").first();
+const largest = cells => cells.toSorted((one, other) => other.adults - one.adults);
+
+export async function openPlace(demo, [first, ...rivals] = [PLACE], role = "buyer") {
+  await demo.enter(`Enter as ${role}`);
+  await demo.search(first, new RegExp(`^${first}`));
+  for (const rival of rivals) {
+    await demo.page.getByLabel("Compare with another place").fill(rival);
+    await press(demo.page, "Compare");
+  }
+  return demo.page;
+}
+
+async function openFlows(demo) {
+  await demo.enter("Enter as buyer");
+  await press(demo.page, "Flows", "nav");
+  return demo.page;
+}
+
+/** Chooses from a list that updates the page. */
+async function choose(page, label, value) {
+  await page.getByLabel(label, { exact: true }).selectOption(value);
+  await page.waitForURL(url => [...url.searchParams.values()].includes(value));
+}
+
+function trueVisits(demo, first, last) {
+  const days = ["operator-september", "operator"].flatMap(it => demo.truth("footfall", "district_day", "rows", { present_in: PLACE }, it));
+  return sum(days.filter(it => it.labels.day >= first && it.labels.day <= last));
+}
+
+const trueHours = (demo, present_in, day_type) => demo.truth("footfall", "district_hour_day_type", "average_day", { present_in, day_type });
+
+/** The true percentage of the cells that have a label. */
+const trueShare = (cells, code) => 100 * sum(cells.filter(it => Object.values(it.labels).includes(code))) / sum(cells);
+
+/** The true percentage of a place's visitors who live in some districts or pools. */
+function trulyFrom(demo, place, homes) {
+  const all = demo.truth("catchment", "district_home_district", "people", { present_in: place }).filter(it => it.labels.district !== place);
+  return 100 * sum(all.filter(it => homes.includes(it.labels.district))) / sum(all);
+}
+
+/** The homes that the catchment map shades, and the districts in them. */
+async function shaded(page) {
+  const { cells, pools } = JSON.parse(await page.locator("#catchment_map .map").getAttribute("data-map")), homes = cells.map(([code]) => code);
+  return { homes, districts: homes.flatMap(it => pools[it] ?? it) };
+}
+
+/** Saves the flows that the page shows, and holds them against the truth; returns them with their true values. */
+async function savedFlows(demo, table, [from, to], labels) {
+  const rows = rowsOf((await download(demo.page, /Download the table.*Where do people travel/)).buffer);
+  for (const row of rows) row.truth = sum(demo.truth("trips", table, "average_day", { ...labels, [from]: row[from], [to]: row[to] }));
+  const held = rows.filter(it => it.truth >= it.range_low && it.truth <= it.range_high).length;
+  const said = `${held} of ${rows.length} ranges hold, and the total is ${(sum(rows, "trips_a_day") / sum(rows, "truth")).toFixed(2)} of the truth`;
+  assert(rows.length && held >= Math.floor(0.8 * rows.length) && sum(rows, "trips_a_day") > 0, said);
+  return { rows, said };
+}
+
+export const questions = {
+  // How many came last week, against the week before and the same week last year?
+  async T1(demo) {
+    const page = await openPlace(demo), { figure, holds } = demo;
+    const [now, before] = [trueVisits(demo, "2026-10-05", "2026-10-11"), trueVisits(demo, "2026-09-28", "2026-10-04")];
+    const headline = async () => ({ ...await figure(page.locator(".hero .note strong")), value: (await figure(page.locator(".big"))).value });
+    await says(page, "week from Monday 5 October 2026", "Wednesday 7 October 2026 brought about");
+    assert((await page.locator(".findings li").first().boundingBox()).y < 800, "a finding is on the first screen");
+    const found = `visits ${holds(await headline(), now)}; % more ${holds(await figure(tile(page, "the week before")), 100 * (now / before - 1))}`;
+    await demo.check("visitors");
+    await demo.picture("place", page.locator(".heading"), page.locator(".chapter").first());
+    await choose(page, "Week from", "2026-09-28");
+    assert.match(await tile(page, "the week before").innerText(), /No clear change/);
+    return { found: `${found}; the week before ${holds(await headline(), before)}`, lacks: "last year, which the demo does not load" };
+  },
+
+  // Which days and hours are busiest, and how large is the evening economy?
+  async T2(demo) {
+    const page = await openPlace(demo), hours = trueHours(demo, PLACE, "weekday");
+    const days = rowsOf((await download(page, /Download the table.*How did the week go/)).buffer).sort((one, other) => other.people - one.people);
+    assert.deepEqual([days[0].week, days[0].weekday], ["2026-10-05", "3"]);
+    const peak = Number((await page.locator("#footfall_hours .said").innerText()).match(/around (\d+)/)[1]);
+    const ofTruePeak = hours.find(it => Number(it.labels.hour) === peak).adults / largest(hours)[0].adults;
+    assert(ofTruePeak > 0.85, `${peak}:00 has ${ofTruePeak} of the true peak`);
+    const evening = demo.holds(await demo.figure(cell(page, "spans", "Weekday, 18:00")), sum(hours.filter(it => it.labels.hour >= 18 || it.labels.hour < 6)));
+    return `Wednesday; ${peak}:00, which has ${ofTruePeak.toFixed(2)} of the true peak; evening hours ${evening}`;
+  },
+
+  // How do they split into residents, workers and visitors?
+  async T3(demo) {
+    const page = await openPlace(demo), found = [];
+    for (const segment of ["resident", "worker", "visitor"]) {
+      const real = sum(demo.truth("visitors", "district_segment", "rows", { present_in: PLACE, segment }));
+      found.push(`${segment}s ${demo.holds(await demo.figure(cell(page, "roles", segment)), real)}`);
+    }
+    return found.join("; ");
+  },
+
+  // How long do they stay, and how many come again?
+  async T4(demo) {
+    const page = await openPlace(demo), of = (table, measure) => demo.truth("footfall_profiles", table, measure, { present_in: PLACE });
+    await says(page, "were seen on more than one day");
+    const stays = demo.holds(await demo.figure(cell(page, "footfall_dwell", "4-8 h")), trueShare(of("district_dwell", "average_day"), "4-8 h"));
+    return `% for 4-8 h ${stays}; % new ${demo.holds(await demo.figure(cell(page, "footfall_frequency", "new")), trueShare(of("district_frequency", "people"), "new"))}`;
+  },
+
+  // How does it rank against similar centres, on a page for the board?
+  async T5(demo) {
+    const page = await openPlace(demo), said = await page.locator("#peers .said").innerText();
+    assert.match(said, /with a similar population/);
+    const [rank, of, best = rank, worst = rank] = said.match(/\d+/g).map(Number), peers = (await page.locator("#peers tbody").innerText()).match(/LU\d/g);
+    const ranking = largest(demo.truth("footfall", "district", "average_day")).map(it => it.labels.present_in).filter(it => peers.includes(it));
+    const real = 1 + ranking.indexOf(PLACE);
+    assert(real >= best && real <= worst, `${said} Truly ${real}.`);
+    await drawn(page);
+    const sheets = (await page.pdf({ format: "A4" })).toString("latin1").match(/\/Type \/Page\b/g).length;
+    assert(sheets <= 4, `${sheets} sheets`);
+    return `${rank} of ${of} (${best} to ${worst}), truly ${real}; ${sheets} sheets of A4`;
+  },
+
+  // Which of three sites has most footfall in trading hours, on weekdays and at weekends?
+  async R1(demo) {
+    const sites = [PLACE, "LU1", "LU4"], page = await openPlace(demo, [...sites, "LU2", "LU5"]), found = [];
+    assert.equal(await page.locator(".hero .big").count(), 5);
+    await demo.check("five-places");
+    for (const other of [/Remove LU2/, /Remove LU5/]) await press(page, other);
+    await demo.picture("compare", page.locator(".heading"), page.locator(".hero"));
+    for (const kind of ["weekday", "weekend"]) {
+      for (const [at, site] of sites.entries()) {
+        const real = sum(trueHours(demo, site, kind).filter(it => it.labels.hour >= 9 && it.labels.hour < 18));
+        found.push(`${site} ${kind} ${demo.holds(await demo.figure(cell(page, "spans", `${kind}, 09:00`, at)), real)}`);
+      }
+    }
+    return found.join("; ");
+  },
+
+  // Where do 70 % of a site's visitors live, on a map?
+  async R2(demo) {
+    const page = await openPlace(demo), { homes, districts } = await shaded(page);
+    await drawn(page);
+    assert.equal(await page.locator("#catchment_map .map path:is(.c0, .c1, .c2, .c3, .c4, .c5)").count(), districts.length);
+    const { value } = await demo.figure(page.locator(".findings li", { hasText: "of visitors live in" })), real = trulyFrom(demo, PLACE, homes);
+    assert(value >= 70 && Math.abs(value - real) < 10, `${value} %, truly ${real}`);
+    return `${value} % in ${districts.join(", ")}, truly ${real.toFixed(0)}`;
+  },
+
+  // Do visitors match my target in age, gender and affluence, indexed on the population?
+  async R3(demo) {
+    const page = await openPlace(demo), found = [];
+    for (const [panel, table, row, code] of [["footfall_age", "age", "25-34", "25-34"], ["footfall_gender", "gender_plus", "Women", "F+"]]) {
+      const own = trueShare(demo.truth("footfall_profiles", `district_${table}`, "rows", { present_in: PLACE }), code);
+      const base = trueShare(demo.truth("profiles", `base_${table}`, "people"), code);
+      found.push(`${row} % ${demo.holds(await demo.figure(cell(page, panel, row)), own)}, index ${demo.holds(await demo.figure(cell(page, panel, row, 1)), 100 * own / base)}`);
+    }
+    return { found: found.join("; "), lacks: "affluence" };
+  },
+
+  // How much would a new site overlap my present one, in catchment and in shared people?
+  async R4(demo) {
+    const page = await openPlace(demo, [PLACE, "LU1"], "analyst"), { districts } = await shaded(page);
+    const overlap = demo.holds(await demo.figure(cell(page, "catchment_overlap", "LU1")), trulyFrom(demo, "LU1", [PLACE, ...districts]));
+    await press(page, "Count the people who go to both");
+    await press(page, "Run or show prices");
+    await page.getByLabel("± 500 people").check();
+    await press(page, "Ask at this price");
+    const [both] = rowsOf((await download(page, "Download the answer")).buffer);
+    const [value, lo, hi] = ["", "_lo", "_hi"].map(end => Number(both[`customers_in_both${end}`]));
+    const pair = demo.truthFile("pairs.csv").map(Object.values).find(it => it.includes(PLACE) && it.includes("LU1"));
+    return `% in the catchment ${overlap}; customers in both ${demo.holds({ value, lo, hi }, Number(pair.at(-1)))}`;
+  },
+
+  // An average weekday's matrix for the morning, the inter-peak and the evening, as a file for my model?
+  async P1(demo) {
+    const page = await openFlows(demo), found = [];
+    await demo.check("flows");
+    for (const daypart of ["06-10", "10-16", "16-20"]) {
+      await choose(page, "Time and purpose", `weekday ${daypart}`);
+      found.push(`${daypart}: ${(await savedFlows(demo, "district_flow_daypart_day_type", ["origin", "destination"], { day_type: "weekday", daypart })).said}`);
+    }
+    assert((await download(page, /Flows as matrices/)).buffer.includes(".omx"));
+    return found.join("; ");
+  },
+
+  // The same by purpose?
+  async P2(demo) {
+    const page = await openFlows(demo), found = [];
+    for (const purpose of ["home_work", "home_other"]) {
+      await choose(page, "Time and purpose", `weekday ${purpose}`);
+      found.push(`${purpose}: ${(await savedFlows(demo, "district_flow_day_type_purpose", ["origin", "destination"], { day_type: "weekday", purpose })).said}`);
+    }
+    return found.join("; ");
+  },
+
+  // Can I verify it: trip rate, lengths, symmetry, and the share that is lost to suppression?
+  async P4(demo) {
+    const page = await openFlows(demo), all = measure => sum(demo.truth("trips", "flow", measure)), read = title => demo.figure(tile(page, title));
+    const rate = demo.holds(await read("Trips a person and day"), all("rows") / 11 / sum(demo.truth("residents", "district", "people")));
+    const length = demo.holds(await read("Mean length"), all("kilometres") / all("rows"));
+    // Every simulated trip has its way back.
+    assert((await read("two directions")).value <= 8);
+    await demo.picture("checks", page.locator("#checks"));
+    const cells = demo.truth("trips", "district_flow_day_type", "average_day", { day_type: "weekday" });
+    const { rows } = await savedFlows(demo, "district_flow_day_type", ["origin", "destination"], { day_type: "weekday" });
+    const inPairs = sum(rows, "truth") + sum(cells.filter(it => it.labels.origin === it.labels.destination));
+    await says(page, "Trips that this matrix publishes");
+    return `rate ${rate}; km ${length}; % in single pairs ${demo.holds(await read("single pairs"), 100 * inPairs / sum(cells))}`;
+  },
+
+  // Where do trips into my centre start, as desire lines, with boundaries for GIS?
+  async P5(demo) {
+    const page = await openPlace(demo);
+    await press(page, "Its flows");
+    await demo.check("desire-lines");
+    const { rows, said } = await savedFlows(demo, "district_flow_day_type", ["origin", "destination"], { day_type: "weekday" });
+    const origins = rows.filter(it => it.destination === PLACE).length;
+    assert(origins >= 3 && await page.locator("#flows .map .flow").count() >= origins);
+    assert((await download(page, /GeoPackage/)).buffer.includes("gpkg_geometry_columns"));
+    return `${origins} origins; ${said}`;
+  },
+};
