@@ -50,8 +50,12 @@ pub(crate) fn run(root: &Path) -> Outcome {
         fs::remove_dir_all(&town)?;
     }
     let questions = node("questions.mjs").arg(town).status()?;
+    let streets = node("streets.mjs").arg(scratch.join("streets")).status()?;
     let national = node("national.mjs").arg(scratch.join("national")).status()?;
-    if [walks, products, answers, demo, questions, national].iter().all(ExitStatus::success) {
+    if [walks, products, answers, demo, questions, streets, national]
+        .iter()
+        .all(ExitStatus::success)
+    {
         Ok(())
     } else {
         Err("a step failed".into())

@@ -68,8 +68,10 @@ pub async fn answer(
 }
 
 impl Brief {
-/// Whether it has the table that a request names.
-pub fn has(&self, id: &str) -> bool { self.all().any(|it| it.id == id) }
+    /// Whether it has the table that a request names.
+    pub fn has(&self, id: &str) -> bool {
+        self.all().any(|it| it.id == id)
+    }
 
     fn all(&self) -> impl Iterator<Item = &Panel> {
         self.figures.iter().chain(&self.panels)
@@ -119,12 +121,19 @@ pub fn has(&self, id: &str) -> bool { self.all().any(|it| it.id == id) }
         let measures = |what| releases.iter().any(|it| it.snapshot.contains(what));
         let notes = [
             ("phones", self.all().any(|it| it.words == "phones")),
-("visitors", self.all().any(|it| it.words == "non_residents")),
+            ("visitors", self.all().any(|it| it.words == "non_residents")),
             ("range", cells().any(|it| it.value.is_some())),
             ("inferred", measures("stays")),
             ("web", measures("web")),
             ("consent", counts("population_web")),
-            (if self.all().any(|it| it.measure == "visitor_share") { "visitor_index" } else { "index" }, cells().any(|it| it.index.is_some())),
+            (
+                if self.all().any(|it| it.measure == "visitor_share") {
+                    "visitor_index"
+                } else {
+                    "index"
+                },
+                cells().any(|it| it.index.is_some()),
+            ),
             ("gender", self.all().any(|it| it.by == "gender_plus")),
             ("hidden", cells().any(|it| it.value.is_none() && it.status != MISSING)),
             ("outage", cells().any(|it| it.outage.is_some())),

@@ -60,7 +60,11 @@ impl Cell {
     pub fn rounded(&self) -> Self {
         let Some(value) = self.value else { return self.clone() };
         let precision = Precision::of(value, self.ends(), self.decimals);
-        Self { value: Some(precision.nearest(value)), range: Some(precision.outwards(self.ends())), ..self.clone() }
+        Self {
+            value: Some(precision.nearest(value)),
+            range: Some(precision.outwards(self.ends())),
+            ..self.clone()
+        }
     }
 }
 

@@ -40,7 +40,9 @@ impl Change {
 
     /// Whether one place clearly has more than another. Two places do not share the method's error as two months do.
     pub fn is_clearly_larger(one: &Cell, other: &Cell) -> bool {
-        one.ranged().zip(other.ranged()).is_some_and(|(one, other)| one.value - other.value > (one.value - one.lo).hypot(other.hi - other.value))
+        one.ranged().zip(other.ranged()).is_some_and(|(one, other)| {
+            one.value - other.value > (one.value - one.lo).hypot(other.hi - other.value)
+        })
     }
 }
 

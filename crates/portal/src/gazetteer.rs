@@ -1,5 +1,6 @@
 //! Finds districts by postcode, code or the name of a town, and names places. It uses public geography only.
 
+mod nameless;
 mod postcodes;
 
 use std::cmp::Reverse;
@@ -31,6 +32,8 @@ pub struct Gazetteer {
     pub towns: Vec<Town>,
     postcodes: Postcodes,
     pub base_map: Option<BaseMap>,
+    /// What the places without a name are called, by their codes.
+    nameless: BTreeMap<String, String>,
     /// The roads and places that the operator brought, by their plain names.
     roads: BTreeMap<String, Vec<PlaceName>>,
 }
@@ -99,6 +102,11 @@ impl Gazetteer {
         let towns = reference::Town::all_in(&postcodes).into_iter();
         let towns: Vec<Town> =
             towns.map(|(name, sector)| Town { name, words: words(name), sector }).collect();
+        let nameless = if geography.is_built_in() {
+            BTreeMap::new()
+        } else {
+            nameless::names(geography, &towns)
+        };
         for town in &towns {
             let district = geography.sectors.get(town.sector).map(|it| it.district);
             centres.entry(district).or_insert(town.name);
@@ -116,9 +124,15 @@ impl Gazetteer {
                 called: centres
                     .get(&Some(number))
                     .filter(|_| own.is_none() || geography.is_built_in())
-                    .map_or_else(|| name.clone(), |it| (*it).to_owned()),
+                    .filter(|_| !nameless.contains_key(&district.code))
+                    .map_or_else(
+                        || nameless.get(&district.code).unwrap_or(&name).clone(),
+                        |it| (*it).to_owned(),
+                    ),
                 name,
-                area: area.map(|it| it.name.clone()).unwrap_or_default(),
+                area: area
+                    .map(|it| nameless.get(&it.code).unwrap_or(&it.name).clone())
+                    .unwrap_or_default(),
                 around: around
                     .map(|(level, it)| (level, it.map(|it| it.code.clone()).unwrap_or_default())),
                 is_covered: coverage.is_empty()
@@ -135,6 +149,7 @@ impl Gazetteer {
             towns,
             postcodes: Postcodes::new(postcodes),
             base_map: None,
+            nameless,
             roads: BTreeMap::new(),
         }
     }
@@ -162,7 +177,8 @@ impl Gazetteer {
 
     /// The same with the districts beyond the operator's coverage.
     pub fn search_everywhere(&self, text: &str) -> Vec<Found<'_>> {
-        let (wanted, outward, mut sectors) = (plain(text), postcodes::outward_part(text), self.sectors_of(text));
+        let (wanted, outward, mut sectors) =
+            (plain(text), postcodes::outward_part(text), self.sectors_of(text));
         let (is_postcode, is_known) = (outward.is_some(), !sectors.is_empty());
         // New sectors, and those of large offices, are on no list.
         if let Some(outward) = outward.filter(|_| !is_known) {
@@ -195,7 +211,7 @@ impl Gazetteer {
                 postcodes.contains_key(&number) || !is_postcode && plain(&it.code) == wanted,
                 town.is_some_and(|it| !it.0.0),
                 town.is_some(),
-                name == wanted,
+                name == wanted || plain(&it.called) == wanted,
                 road(number).is_some(),
                 name.contains(&wanted),
                 area.contains(&wanted)
@@ -218,7 +234,8 @@ impl Gazetteer {
                 entry,
                 town: towns.get(&at).map(|it| it.1),
                 road: road(at),
-                has_postcode: is_known && postcodes.contains_key(&at)
+                has_postcode: is_known
+                    && postcodes.contains_key(&at)
                     && (is_postcode || plain(&entry.code) != wanted),
             })
             .collect()
@@ -266,7 +283,10 @@ impl Gazetteer {
     pub fn name(&self, key: Dimension, code: &str) -> Option<&str> {
         match key.level()? {
             Level::District => self.district(code).map(|it| it.called.as_str()),
-            level => self.geography.name_of(level, code),
+            level => self
+                .geography
+                .name_of(level, code)
+                .or_else(|| self.nameless.get(code).map(String::as_str)),
         }
     }
 }

@@ -72,7 +72,11 @@ impl Map {
             level: level.name(),
             classes: ends.iter().copied().zip(shades).collect(),
             decimals: cells.first().map_or(0, |it| it.decimals),
-            cells: cells.iter().map(|it| (it.code.clone(), it.value, it.ends())).collect(),
+            cells: cells
+                .iter()
+                .map(Cell::rounded)
+                .map(|it| (it.code.clone(), it.value, it.ends()))
+                .collect(),
             ..Self::default()
         }
     }

@@ -98,12 +98,14 @@ impl Language {
         });
         let own = Arc::clone(&texts);
         templates.add_filter("decimal", move |it: &str| it.replace('.', own.format("decimal")));
-let own = Arc::clone(&texts);
-templates.add_filter("rounded", move |cell: &Value| own.rounded(cell));
-let own = Arc::clone(&texts);
-templates.add_filter("day_name", move |it: &str| own.day_name(it));
-let own = Arc::clone(&texts);
-templates.add_filter("weekday", move |it: &str| format!("{} {}", own.day_name(it), own.date(it)));
+        let own = Arc::clone(&texts);
+        templates.add_filter("rounded", move |cell: &Value| own.rounded(cell));
+        let own = Arc::clone(&texts);
+        templates.add_filter("day_name", move |it: &str| own.day_name(it));
+        let own = Arc::clone(&texts);
+        templates.add_filter("weekday", move |it: &str| {
+            format!("{} {}", own.day_name(it), own.date(it))
+        });
         templates.add_filter("date", move |it: &str| texts.date(it));
         templates.add_filter("url", |it: &str| {
             form_urlencoded::byte_serialize(it.as_bytes()).collect::<String>()
@@ -208,24 +210,26 @@ impl Texts {
         format!("{sign}{}{point}{part}", whole.replace(',', self.format("thousands")))
     }
 
-/// The `value`, `lo` and `hi` of a cell as far as its range supports them; a lower bound has no `hi`.
-fn rounded(&self, cell: &Value) -> Value {
-let field = |name: &str| cell.get_attr(name).unwrap_or_default();
-let number = |name: &str| f64::try_from(field(name)).ok();
-let end = |at: usize| f64::try_from(field("range").get_item_by_index(at).ok()?).ok();
-let value = number("value").unwrap_or_default();
-let ends = end(0).map_or((number("lo").unwrap_or(value), number("hi")), |lo| (lo, end(1)));
-let precision = Precision::of(value, ends, u8::try_from(field("decimals")).unwrap_or(0));
-let (lo, hi) = precision.outwards(ends);
-let text = |it: f64| self.number(it, precision.decimals());
-Value::from(Serde(serde_json::json!({ "value": text(precision.nearest(value)), "lo": text(lo), "hi": hi.map(text) })))
-}
+    /// The `value`, `lo` and `hi` of a cell as far as its range supports them; a lower bound has no `hi`.
+    fn rounded(&self, cell: &Value) -> Value {
+        let field = |name: &str| cell.get_attr(name).unwrap_or_default();
+        let number = |name: &str| f64::try_from(field(name)).ok();
+        let end = |at: usize| f64::try_from(field("range").get_item_by_index(at).ok()?).ok();
+        let value = number("value").unwrap_or_default();
+        let ends = end(0).map_or((number("lo").unwrap_or(value), number("hi")), |lo| (lo, end(1)));
+        let precision = Precision::of(value, ends, u8::try_from(field("decimals")).unwrap_or(0));
+        let (lo, hi) = precision.outwards(ends);
+        let text = |it: f64| self.number(it, precision.decimals());
+        Value::from(Serde(
+            serde_json::json!({ "value": text(precision.nearest(value)), "lo": text(lo), "hi": hi.map(text) }),
+        ))
+    }
 
-/// The day of the week of `2026-10-05`; empty for any other text.
-fn day_name(&self, day: &str) -> String {
-let number = day.parse::<jiff::civil::Date>().map(|it| it.weekday().to_monday_one_offset());
-number.map(|it| self.word("weekday", &it.to_string())).unwrap_or_default()
-}
+    /// The day of the week of `2026-10-05`; empty for any other text.
+    fn day_name(&self, day: &str) -> String {
+        let number = day.parse::<jiff::civil::Date>().map(|it| it.weekday().to_monday_one_offset());
+        number.map(|it| self.word("weekday", &it.to_string())).unwrap_or_default()
+    }
 
     /// A month `2026-10`, a day `2026-10-05` or an instant in UTC, in words.
     fn date(&self, text: &str) -> String {
@@ -300,7 +304,7 @@ mod tests {
         assert_eq!(english.number(-1_234_567.25, 2), "−1,234,567.25");
         assert_eq!(spanish.number(12_345.5, 1), "12.345,5");
         assert_eq!(english.date("2026-10-05T07:10:00Z"), "5 October 2026, 07:10 UTC");
-assert_eq!(english.day_name("2026-10-07"), "Wednesday");
+        assert_eq!(english.day_name("2026-10-07"), "Wednesday");
         assert_eq!(spanish.date("2026-10"), "octubre de 2026");
     }
 }

@@ -155,8 +155,10 @@ impl Panel {
     pub fn csv(&self) -> Result<Vec<u8>> {
         let mut lines = Vec::new();
         for series in &self.series {
-            let is_dated =
-                |origin: &&Origin, cell: &Cell| (series.origins.len() == 1 && self.by != "month") || cell.code.starts_with(&origin.month);
+            let is_dated = |origin: &&Origin, cell: &Cell| {
+                (series.origins.len() == 1 && self.by != "month")
+                    || cell.code.starts_with(&origin.month)
+            };
             for (row, cell) in self.rows.iter().zip(&series.cells) {
                 let Some(origin) = series.origins.iter().find(|it| is_dated(it, cell)) else {
                     continue;
@@ -206,8 +208,13 @@ impl Panel {
         };
         let (least, most) = cell.ends();
         let measure = match self.measure {
-            "rows" => match self.words { "flow" => "trips", "measure" => "stays", _ => "people" }.to_owned(),
-"average_day" if self.words == "flow" => "trips_a_day".to_owned(),
+            "rows" => match self.words {
+                "flow" => "trips",
+                "measure" => "stays",
+                _ => "people",
+            }
+            .to_owned(),
+            "average_day" if self.words == "flow" => "trips_a_day".to_owned(),
             other if cell.decimals > 0 => format!("{other}_percent"),
             other => other.to_owned(),
         };

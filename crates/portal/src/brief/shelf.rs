@@ -269,8 +269,10 @@ impl<'page> Shelf<'page> {
         } else {
             // Two subjects may lie in the same larger one.
             let same = |it: &Cut<'_>| it.anchor.filter(|it| it.is_wider).map(|it| it.code.clone());
-let mut wider = BTreeSet::new();
-for (subject, cut) in cuts.iter().filter(|(_, cut)| same(cut).is_none_or(|code| wider.insert(code))) {
+            let mut wider = BTreeSet::new();
+            for (subject, cut) in
+                cuts.iter().filter(|(_, cut)| same(cut).is_none_or(|code| wider.insert(code)))
+            {
                 self.add(&mut panel, cut.by, self.series(*subject, cut));
             }
         }
@@ -314,12 +316,12 @@ for (subject, cut) in cuts.iter().filter(|(_, cut)| same(cut).is_none_or(|code| 
                 None => self.label(key, code),
             }
         };
-let mut at: Vec<Label> = cut.fixed().into_iter().map(told).collect();
-let is_timed = |key: &Dimension| [Dimension::Hour, Dimension::Daypart].contains(key);
-if shown::is_instant(&cut.release.product) && !cut.table.keys.iter().any(is_timed) {
-// And that of a whole day is counted at 13:00.
-at.push(self.label(Dimension::Hour, "13"));
-}
+        let mut at: Vec<Label> = cut.fixed().into_iter().map(told).collect();
+        let is_timed = |key: &Dimension| [Dimension::Hour, Dimension::Daypart].contains(key);
+        if shown::is_instant(&cut.release.product) && !cut.table.keys.iter().any(is_timed) {
+            // And that of a whole day is counted at 13:00.
+            at.push(self.label(Dimension::Hour, "13"));
+        }
         Series {
             subject,
             about: cut.anchor.map(|it| self.label(it.key, &it.code)),

@@ -9,7 +9,15 @@ impl Cell {
     pub fn computed(code: &str, figure: Option<Ratio>, decimals: u8) -> Self {
         let Ratio { lo, hi, .. } = figure.unwrap_or(Ratio::exact(0.0));
         let status = if figure.is_some() { "A" } else { HIDDEN }.to_owned();
-        Self { code: code.to_owned(), value: figure.map(|it| it.value), lo, hi, decimals, status, ..Self::default() }
+        Self {
+            code: code.to_owned(),
+            value: figure.map(|it| it.value),
+            lo,
+            hi,
+            decimals,
+            status,
+            ..Self::default()
+        }
     }
 
     /// A share from 0 to 1, as a percentage.
@@ -46,8 +54,17 @@ impl Cell {
         }
         let Some(value) = sum.value else { return sum };
         let (lo, hi) = (value - noise, value + noise + clipped);
-        let range = ((value - noise.hypot(below)).max(0.0), is_bounded.then(|| hi.max(value + noise.hypot(above))));
-        Self { lo, hi, range: (has_range || !is_bounded).then_some(range), status: "A".to_owned(), ..sum }
+        let range = (
+            (value - noise.hypot(below)).max(0.0),
+            is_bounded.then(|| hi.max(value + noise.hypot(above))),
+        );
+        Self {
+            lo,
+            hi,
+            range: (has_range || !is_bounded).then_some(range),
+            status: "A".to_owned(),
+            ..sum
+        }
     }
 }
 
@@ -67,12 +84,17 @@ impl<'cells> Partition<'cells> {
         let (published, total) = (Cell::sum("", cells), total?);
         let value = total.value? - published.value?;
         let noise = (total.value? - total.lo).hypot(published.value? - published.lo);
-        Some(Self { cells, hidden: Ratio { value, lo: value - noise, hi: value + noise }.at_least(0.0) })
+        Some(Self {
+            cells,
+            hidden: Ratio { value, lo: value - noise, hi: value + noise }.at_least(0.0),
+        })
     }
 
     /// The share of the published cells that `is_counted` picks; `None` if there are none.
     pub fn share(&self, is_counted: impl Fn(&Cell) -> bool) -> Option<Ratio> {
-        let sum = |wanted| Cell::sum("", self.cells.iter().filter(|it| is_counted(it) == wanted)).ranged();
+        let sum = |wanted| {
+            Cell::sum("", self.cells.iter().filter(|it| is_counted(it) == wanted)).ranged()
+        };
         let (part, rest) = (sum(true)?, Ratio::sum(sum(false).into_iter().chain([self.hidden])));
         let share = Ratio::share(part, rest)?;
         // The hidden people may be those of the cells that were picked.
@@ -96,7 +118,11 @@ impl<'cells> Partition<'cells> {
 impl Cell {
     /// A cell with noise of ± 30; 0 stands for a hidden one.
     pub fn example(code: &str, value: f64) -> Self {
-        Self::computed(code, (value > 0.0).then_some(Ratio { value, lo: value - 30.0, hi: value + 30.0 }), 0)
+        Self::computed(
+            code,
+            (value > 0.0).then_some(Ratio { value, lo: value - 30.0, hi: value + 30.0 }),
+            0,
+        )
     }
 }
 
@@ -115,7 +141,8 @@ mod tests {
 
     #[test]
     fn hidden_people_stay_in_the_whole_of_a_share() {
-        let cells = [("a", 600.0), ("b", 200.0), ("c", 0.0)].map(|(code, it)| Cell::example(code, it));
+        let cells =
+            [("a", 600.0), ("b", 200.0), ("c", 0.0)].map(|(code, it)| Cell::example(code, it));
         assert!(Partition::new(&cells, None).is_none());
         let whole = Partition::new(&cells, Some(&Cell::example("", 1_000.0))).unwrap();
         let shares: Vec<_> = whole.percentages().iter().map(|it| it.value).collect();

@@ -31,7 +31,10 @@ impl Precision {
     pub fn outwards(self, (lo, hi): (f64, Option<f64>)) -> (f64, Option<f64>) {
         // Tenths are not exact in binary.
         const SLACK: f64 = 1e-9;
-        ((lo / self.step + SLACK).floor() * self.step, hi.map(|hi| (hi / self.step - SLACK).ceil() * self.step))
+        (
+            (lo / self.step + SLACK).floor() * self.step,
+            hi.map(|hi| (hi / self.step - SLACK).ceil() * self.step),
+        )
     }
 }
 

@@ -17,17 +17,23 @@ const READABLE_CODE_MAX: usize = 6;
 /// A name for each district, authority, area and region without one, by its code. No two of a level are alike.
 pub fn names(geography: &Geography, towns: &[Town]) -> BTreeMap<String, String> {
     let point = |sector: usize| (geography.sectors[sector].lon, geography.sectors[sector].lat);
-    let mut towns: Vec<(&str, Point)> = towns.iter().map(|it| (it.name, point(it.sector))).collect();
+    let mut towns: Vec<(&str, Point)> =
+        towns.iter().map(|it| (it.name, point(it.sector))).collect();
     towns.sort_by(|(_, (_, one)), (_, (_, other))| one.total_cmp(other));
     let mut names = BTreeMap::new();
     for level in [Level::District, Level::Lad, Level::Area, Level::Region] {
         let mut uses = BTreeMap::<String, u32>::new();
         for (place, sectors) in geography.places(level).iter().zip(geography.members(level)) {
-            if place.name != place.code || place.code.len() <= READABLE_CODE_MAX || sectors.is_empty() {
+            if place.name != place.code
+                || place.code.len() <= READABLE_CODE_MAX
+                || sectors.is_empty()
+            {
                 continue;
             }
-            let add = |(east, north, count), (lon, lat): Point| (east + lon, north + lat, count + 1.0);
-            let (east, north, count) = sectors.iter().map(|it| point(*it)).fold((0.0, 0.0, 0.0_f64), add);
+            let add =
+                |(east, north, count), (lon, lat): Point| (east + lon, north + lat, count + 1.0);
+            let (east, north, count) =
+                sectors.iter().map(|it| point(*it)).fold((0.0, 0.0, 0.0_f64), add);
             let middle = (east / count, north / count);
             let authority = geography.lads.get(usize::from(geography.sectors[sectors[0]].lad));
             let name = near_town(middle, &towns).unwrap_or_else(|| {
@@ -37,7 +43,11 @@ pub fn names(geography: &Geography, towns: &[Town]) -> BTreeMap<String, String> 
                 }
             });
             let used = uses.entry(name.clone()).and_modify(|it| *it += 1).or_insert(1);
-            names.entry(place.code.clone()).or_insert(if *used > 1 { format!("{name} ({used})") } else { name });
+            names.entry(place.code.clone()).or_insert(if *used > 1 {
+                format!("{name} ({used})")
+            } else {
+                name
+            });
         }
     }
     names
@@ -45,7 +55,8 @@ pub fn names(geography: &Geography, towns: &[Town]) -> BTreeMap<String, String> 
 
 /// `towns` are in order from south to north.
 fn near_town((lon, lat): Point, towns: &[(&str, Point)]) -> Option<String> {
-    let [south, north] = [-REACH_KM, REACH_KM].map(|km| towns.partition_point(|(_, (_, own))| *own < lat + km / KM_PER_DEGREE));
+    let [south, north] = [-REACH_KM, REACH_KM]
+        .map(|km| towns.partition_point(|(_, (_, own))| *own < lat + km / KM_PER_DEGREE));
     let offsets = towns[south..north].iter().map(|(name, (town_lon, town_lat))| {
         let (east, north) = ((lon - town_lon) * lat.to_radians().cos(), lat - town_lat);
         (east.hypot(north) * KM_PER_DEGREE, name, east, north)
@@ -53,8 +64,13 @@ fn near_town((lon, lat): Point, towns: &[(&str, Point)]) -> Option<String> {
     let (km, town, east, north) = offsets.min_by(|(one, ..), (other, ..)| one.total_cmp(other))?;
     // A direction is named within 67.5 degrees of it, which gives eight points of the compass.
     let points = [('N', north), ('S', -north), ('E', east), ('W', -east)].into_iter();
-    let direction: String = points.filter(|(_, way)| *way > 0.383 * east.hypot(north)).map(|(letter, _)| letter).collect();
-    (km <= REACH_KM).then(|| if km <= 0.5 { (*town).to_owned() } else { format!("{town}, {km:.0} km {direction}") })
+    let direction: String = points
+        .filter(|(_, way)| *way > 0.383 * east.hypot(north))
+        .map(|(letter, _)| letter)
+        .collect();
+    (km <= REACH_KM).then(|| {
+        if km <= 0.5 { (*town).to_owned() } else { format!("{town}, {km:.0} km {direction}") }
+    })
 }
 
 fn position((lon, lat): Point) -> String {
@@ -74,16 +90,27 @@ mod tests {
 
     #[test]
     fn each_hexagon_has_a_name_of_its_own_at_home_and_abroad() {
-        assert_eq!(near_town((-1.52, 53.82), &[("Leeds", (-1.55, 53.8))]).unwrap(), "Leeds, 3 km NE");
+        assert_eq!(
+            near_town((-1.52, 53.82), &[("Leeds", (-1.55, 53.8))]).unwrap(),
+            "Leeds, 3 km NE"
+        );
         for (middle, expected) in [((53.8, -1.55), "Leeds, "), ((40.42, -3.7), "° N, 3.7")] {
             let grid = reference::Hexagons::new(&[8]).unwrap();
-            let zones = grid.cover(&reference::Shape::circle(middle, 9_000.0).unwrap(), "Land").unwrap();
-            let all = Gazetteer::of(&Arc::new(Geography::of_system(grid.levels(), &zones).unwrap()), &[]);
-            for (key, level) in [(Dimension::PresentIn, Level::District), (Dimension::PresentLad, Level::Lad)] {
-                let names: BTreeSet<&str> = all.geography.codes(level).filter_map(|code| all.name(key, code)).collect();
+            let zones =
+                grid.cover(&reference::Shape::circle(middle, 9_000.0).unwrap(), "Land").unwrap();
+            let all =
+                Gazetteer::of(&Arc::new(Geography::of_system(grid.levels(), &zones).unwrap()), &[]);
+            for (key, level) in
+                [(Dimension::PresentIn, Level::District), (Dimension::PresentLad, Level::Lad)]
+            {
+                let names: BTreeSet<&str> =
+                    all.geography.codes(level).filter_map(|code| all.name(key, code)).collect();
                 assert_eq!(names.len(), all.geography.count(level));
                 assert!(names.iter().all(|it| !it.contains("fff")), "{names:?}");
-                assert!(level == Level::Lad || names.iter().any(|it| it.contains(expected)), "{names:?}");
+                assert!(
+                    level == Level::Lad || names.iter().any(|it| it.contains(expected)),
+                    "{names:?}"
+                );
             }
         }
     }

@@ -67,13 +67,16 @@ async fn editor(visit: &Visit) -> Answer<Value> {
     Ok(json!({
         "sql": visit.field("sql"), "purpose": asker.purpose, "purposes": purposes(visit),
         "within": visit.field("within"), "remaining": remaining,
+        "options": { "weighted": visit.field("weighted"), "ranges": visit.field("ranges") },
     }))
 }
 
 async fn outcome(visit: &Visit) -> Answer<Outcome> {
     let (service, sql, step) = (visit.portal.service, visit.field("sql"), visit.field("step"));
     let within = Some(visit.field("within")).filter(|it| !it.is_empty());
-    let asker = Asker { within: within.map(str::parse).transpose()?, ..asker(visit)? };
+    let [weighted, ranges] = ["weighted", "ranges"].map(|it| !visit.field(it).is_empty());
+    let asker =
+        Asker { within: within.map(str::parse).transpose()?, weighted, ranges, ..asker(visit)? };
     if step != "ask" {
         let quote = service.quote(&asker, sql.to_owned()).await?;
         let people = asker.within.map(planning::policy::Within::people);

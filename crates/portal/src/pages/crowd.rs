@@ -19,7 +19,14 @@ use crate::page::{Answer, Page, Refusal};
 use crate::visit::{Visit, Visiting};
 
 /// The fields of the form, each with its default.
-const FIELDS: [(&str, &str); 6] = [("place", ""), ("day", ""), ("from", "19"), ("to", "22"), ("ordinary_day", ""), ("within", "200")];
+const FIELDS: [(&str, &str); 6] = [
+    ("place", ""),
+    ("day", ""),
+    ("from", "19"),
+    ("to", "22"),
+    ("ordinary_day", ""),
+    ("within", "200"),
+];
 
 pub async fn show(Extension(visit): Visiting) -> Answer {
     page(&visit, false).await
@@ -41,16 +48,20 @@ async fn page(visit: &Arc<Visit>, pays: bool) -> Answer {
         // This refuses a partner without questions, before it learns which days are loaded.
         let remaining = session.remaining()?;
         let released = session.current(None)?;
-        let has_census = released.iter().filter_map(|it| it.manifests.last()).any(shown::is_weighted);
+        let has_census =
+            released.iter().filter_map(|it| it.manifests.last()).any(shown::is_weighted);
         Ok((remaining, loaded_days(service.run().instance)?, has_census))
     });
     let (remaining, loaded, has_census) = known.await?;
     let form: Value = FIELDS.iter().map(|(name, _)| (*name, field(visit, name))).collect();
-    let mut page = Page::new("crowd.html", json!({
-        "form": form, "remaining": remaining, "purpose": asker.purpose, "purposes": console::purposes(visit),
-        "days": loaded.iter().rev().map(Date::to_string).collect::<Vec<_>>(),
-        "accuracies": Within::all().map(Within::people).filter(|it| (50..=500).contains(it)).collect::<Vec<_>>(),
-    }));
+    let mut page = Page::new(
+        "crowd.html",
+        json!({
+            "form": form, "remaining": remaining, "purpose": asker.purpose, "purposes": console::purposes(visit),
+            "days": loaded.iter().rev().map(Date::to_string).collect::<Vec<_>>(),
+            "accuracies": Within::all().map(Within::people).filter(|it| (50..=500).contains(it)).collect::<Vec<_>>(),
+        }),
+    );
     if field(visit, "place").is_empty() {
         return Ok(page);
     }
@@ -83,8 +94,16 @@ fn request(visit: &Visit, loaded: &BTreeSet<Date>) -> Result<EventRequest, &'sta
     let hour = |name| field(visit, name).parse().ok().filter(|it: &u8| *it <= 24);
     let day = date("day").ok_or("crowd.no_day")?;
     let hours = hour("from").zip(hour("to")).map(|(from, to)| from..to).filter(|it| it.len() >= 2);
-    let mut request = EventRequest::new(venue(visit).ok_or("crowd.no_place")?, day, hours.ok_or("crowd.no_hours")?);
-    let ordinary = if field(visit, "ordinary_day").is_empty() { like_day(loaded, day) } else { date("ordinary_day") };
+    let mut request = EventRequest::new(
+        venue(visit).ok_or("crowd.no_place")?,
+        day,
+        hours.ok_or("crowd.no_hours")?,
+    );
+    let ordinary = if field(visit, "ordinary_day").is_empty() {
+        like_day(loaded, day)
+    } else {
+        date("ordinary_day")
+    };
     request.ordinary_day = ordinary.filter(|it| *it != day).ok_or("crowd.no_ordinary_day")?;
     request.within = field(visit, "within").parse().map_err(|_| "crowd.no_accuracy")?;
     Ok(request)
@@ -93,8 +112,11 @@ fn request(visit: &Visit, loaded: &BTreeSet<Date>) -> Result<EventRequest, &'sta
 /// The districts that are listed, or else those around a postcode or a town's centre.
 fn venue(visit: &Visit) -> Option<BTreeSet<String>> {
     let (gazetteer, typed) = (&visit.portal.gazetteer, field(visit, "place"));
-    let district = |code: &str| gazetteer.district(code).or_else(|| gazetteer.district(&code.to_uppercase()));
-    let listed = typed.split(',').map(|code| district(code.trim()).filter(|it| it.is_covered).map(|it| it.code.clone()));
+    let district =
+        |code: &str| gazetteer.district(code).or_else(|| gazetteer.district(&code.to_uppercase()));
+    let listed = typed
+        .split(',')
+        .map(|code| district(code.trim()).filter(|it| it.is_covered).map(|it| it.code.clone()));
     listed.collect::<Option<_>>().or_else(|| {
         let (lon, lat) = gazetteer.locate(typed)?;
         districts_around(&gazetteer.geography, lat, lon).ok()

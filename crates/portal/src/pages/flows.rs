@@ -44,15 +44,15 @@ struct Offer<'page> {
     release: &'page Manifest,
     ends: (Dimension, Dimension),
     level: Level,
-slices: Vec<Slice>,
+    slices: Vec<Slice>,
 }
 
 /// The flows of one time and purpose.
 struct Slice {
-/// Its name in an address, such as `weekday 06-10`; empty for all flows.
-code: String,
-table: Table,
-at: Vec<(Dimension, String)>,
+    /// Its name in an address, such as `weekday 06-10`; empty for all flows.
+    code: String,
+    table: Table,
+    at: Vec<(Dimension, String)>,
 }
 
 /// The published number of a pair of places; the cell's code is that of the start.
@@ -72,37 +72,43 @@ fn offers<'page>(shelf: &Shelf<'page>) -> Result<Vec<Offer<'page>>> {
         else {
             continue;
         };
-let mut slices = Vec::new();
-for table in shelf.tables(release)? {
-let ends = table.keys.iter().filter(|it| !SLICED_BY.contains(it));
-// An agreement may leave out all rows of a table.
-if ends.clone().count() == 2 && ends.clone().all(|it| [from, to].contains(it)) && table.has("people")? {
-slices.extend(slices_of(&table)?);
-}
-}
-slices.sort_by_key(|it| (it.at.len(), it.code.clone()));
-if !slices.is_empty() {
-offers.push(Offer { release, ends: (from, to), level, slices });
-}
-}
-Ok(offers)
+        let mut slices = Vec::new();
+        for table in shelf.tables(release)? {
+            let ends = table.keys.iter().filter(|it| !SLICED_BY.contains(it));
+            // An agreement may leave out all rows of a table.
+            if ends.clone().count() == 2
+                && ends.clone().all(|it| [from, to].contains(it))
+                && table.has("people")?
+            {
+                slices.extend(slices_of(&table)?);
+            }
+        }
+        slices.sort_by_key(|it| (it.at.len(), it.code.clone()));
+        if !slices.is_empty() {
+            offers.push(Offer { release, ends: (from, to), level, slices });
+        }
+    }
+    Ok(offers)
 }
 
 /// Each combination of the times and purposes that a table has.
 fn slices_of(table: &Table) -> Result<Vec<Slice>> {
-let mut all: Vec<Vec<(Dimension, String)>> = vec![Vec::new()];
-for key in SLICED_BY.into_iter().filter(|it| table.keys.contains(it)) {
-let codes = table.values(key)?;
-all = all.iter().flat_map(|at| codes.iter().map(move |code| [&at[..], &[(key, code.clone())]].concat())).collect();
-}
-let slice = |at: Vec<(Dimension, String)>| {
-let codes: Vec<&str> = at.iter().map(|(_, code)| code.as_str()).collect();
-Slice { code: codes.join(" "), table: table.clone(), at }
-};
-Ok(all.into_iter().map(slice).collect())
+    let mut all: Vec<Vec<(Dimension, String)>> = vec![Vec::new()];
+    for key in SLICED_BY.into_iter().filter(|it| table.keys.contains(it)) {
+        let codes = table.values(key)?;
+        all = all
+            .iter()
+            .flat_map(|at| codes.iter().map(move |code| [&at[..], &[(key, code.clone())]].concat()))
+            .collect();
+    }
+    let slice = |at: Vec<(Dimension, String)>| {
+        let codes: Vec<&str> = at.iter().map(|(_, code)| code.as_str()).collect();
+        Slice { code: codes.join(" "), table: table.clone(), at }
+    };
+    Ok(all.into_iter().map(slice).collect())
 }
 
-/// The published flows, the largest first. They are trips if nine in ten pairs with people have their trips too, and else people:
+/// The published flows, the largest first. They are trips if half of the pairs with people have their trips too, and else people:
 /// a ranking of the few pairs that have trips would leave out larger ones.
 fn flows(
     table: &Table,
@@ -111,8 +117,8 @@ fn flows(
 ) -> Result<(&'static str, Vec<Flow>)> {
     let people = cells::pairs(table, ends, "people", wanted)?;
     let counted = if table.has("average_day")? { "average_day" } else { "rows" };
-let trips = cells::pairs(table, ends, counted, wanted)?;
-    let is_of_trips = !trips.is_empty() && 10 * trips.len() >= 9 * people.len();
+    let trips = cells::pairs(table, ends, counted, wanted)?;
+    let is_of_trips = !trips.is_empty() && 2 * trips.len() >= people.len();
     let (measure, pairs) = if is_of_trips { (counted, trips) } else { ("people", people) };
     let mut flows: Vec<Flow> = pairs.into_iter().map(|(cell, to)| Flow { cell, to }).collect();
     flows.sort_by(|one, other| other.size().total_cmp(&one.size()));
@@ -139,9 +145,10 @@ fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
     let fitting = || offers.iter().find(|it| within(it.level).is_some());
     let Some(offer) = named.or_else(fitting).or(offers.first()) else { return Ok(Some(brief)) };
     let focus = within(offer.level);
-let slice = offer.slices.iter().find(|it| it.code == visit.field("time")).unwrap_or(&offer.slices[0]);
-let table = &slice.table;
-let at: Vec<_> = slice.at.iter().map(|(key, code)| (*key, code.as_str())).collect();
+    let slice =
+        offer.slices.iter().find(|it| it.code == visit.field("time")).unwrap_or(&offer.slices[0]);
+    let table = &slice.table;
+    let at: Vec<_> = slice.at.iter().map(|(key, code)| (*key, code.as_str())).collect();
     let (measure, flows) = flows(table, offer.ends, &cells::wanted(&at))?;
     let cut = Cut {
         release: offer.release,
@@ -172,20 +179,25 @@ let at: Vec<_> = slice.at.iter().map(|(key, code)| (*key, code.as_str())).collec
     }
     brief.panels = vec![map, offer.list(shelf, &cut, ("top_flows", Form::Ranked), &drawn)];
     brief.panels.extend(offer.matrix(shelf, &cut, &flows, flows.iter().filter(touches)));
+    let pooled: Vec<&Flow> =
+        flows.iter().filter(|it| focus.is_none() && is_pool(&it.to)).take(DRAWN).collect();
+    if !pooled.is_empty() {
+        brief.panels.push(offer.list(shelf, &cut, ("pooled_flows", Form::Ranked), &pooled));
+    }
     let tab = |it: &Offer<'_>| {
         let query = [("kind", it.ends.0.name()), ("place", typed), ("month", visit.field("month"))];
         let link = address("/flows", query.into_iter().filter(|it| !it.1.is_empty()));
         json!({ "product": it.release.product, "level": gazetteer.level(it.level), "link": link, "is_shown": it.ends == offer.ends })
     };
-let times = offer.slices.iter().map(|it| {
-let labels: Vec<Label> = it.at.iter().map(|(key, code)| shelf.label(*key, code)).collect();
-json!({ "code": it.code, "labels": labels })
-});
-let mut checked = None;
-if offer.release.product == "trips" && focus.is_none() {
-brief.panels.extend(checks::panels(shelf, offer.release)?);
-checked = checks::figures(shelf, &cut, &flows)?;
-}
+    let times = offer.slices.iter().map(|it| {
+        let labels: Vec<Label> = it.at.iter().map(|(key, code)| shelf.label(*key, code)).collect();
+        json!({ "code": it.code, "labels": labels })
+    });
+    let mut checked = None;
+    if offer.release.product == "trips" && focus.is_none() {
+        brief.panels.extend(checks::panels(shelf, offer.release)?);
+        checked = checks::figures(shelf, &cut, &flows)?;
+    }
     brief.values = json!({
         "tabs": offers.iter().map(tab).collect::<Vec<_>>(), "kind": offer.ends.0, "product": offer.release.product,
         "times": times.collect::<Vec<_>>(), "time": slice.code, "checks": checked, "place": typed,

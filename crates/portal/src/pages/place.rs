@@ -24,7 +24,13 @@ use crate::visit::Visiting;
 const RIVALS: [&str; 4] = ["vs", "vs2", "vs3", "vs4"];
 
 /// The numbers that describe a place, the most telling first.
-pub const FIGURES: [Question<'_>; 5] = [visitors::FOOTFALL, everybody::PRESENT, everybody::PRESENT_IN_PART, everybody::MONTHLY, everybody::RESIDENTS];
+pub const FIGURES: [Question<'_>; 5] = [
+    visitors::FOOTFALL,
+    everybody::PRESENT,
+    everybody::PRESENT_IN_PART,
+    everybody::MONTHLY,
+    everybody::RESIDENTS,
+];
 
 pub async fn show(Extension(visit): Visiting) -> Answer<Response> {
     brief::answer(&visit, describe).await
@@ -54,23 +60,32 @@ fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
     let fields =
         [("code", Dimension::PresentIn), ("lad", Dimension::PresentLad), ("zone", Dimension::Zone)];
     let Some((field, key)) = fields.into_iter().find(is_known) else { return Ok(None) };
-let code = visit.field(field);
-let mut subjects = vec![subject(shelf, key, code)];
-let unknown = add_rivals(shelf, &zones, key, &mut subjects);
-let zone = zones.iter().find(|it| key.is_zone() && it.name == code);
+    let code = visit.field(field);
+    let mut subjects = vec![subject(shelf, key, code)];
+    let unknown = add_rivals(shelf, &zones, key, &mut subjects);
+    let zone = zones.iter().find(|it| key.is_zone() && it.name == code);
 
-let footfall = shelf.cuts(&visitors::FOOTFALL, &subjects)?;
-let leads_with_visitors = match visit.field("view") {
-"" => visit.field("hour").is_empty() && footfall.iter().flat_map(|(_, cut)| &cut.cells).any(|it| it.value.is_some()),
-view => view == "visitors",
-};
-let view = |of_visitors| if of_visitors { visitors::describe(shelf, &subjects, zone) } else { everybody::describe(shelf, &subjects, zone) };
-let mut brief = view(leads_with_visitors)?;
-// The address of a table need not name its view.
-if !visit.field("csv").is_empty() && !brief.has(visit.field("csv")) {
-brief = view(!leads_with_visitors)?;
-}
-brief.values["place"] = json!({
+    let footfall = shelf.cuts(&visitors::FOOTFALL, &subjects)?;
+    let leads_with_visitors = match visit.field("view") {
+        "" => {
+            visit.field("hour").is_empty()
+                && footfall.iter().flat_map(|(_, cut)| &cut.cells).any(|it| it.value.is_some())
+        }
+        view => view == "visitors",
+    };
+    let view = |of_visitors| {
+        if of_visitors {
+            visitors::describe(shelf, &subjects, zone)
+        } else {
+            everybody::describe(shelf, &subjects, zone)
+        }
+    };
+    let mut brief = view(leads_with_visitors)?;
+    // The address of a table need not name its view.
+    if !visit.field("csv").is_empty() && !brief.has(visit.field("csv")) {
+        brief = view(!leads_with_visitors)?;
+    }
+    brief.values["place"] = json!({
         "field": field, "code": code, "rival_fields": RIVALS, "unknown": unknown,
         "subjects": subjects.iter().map(|it| &it.label).collect::<Vec<_>>(),
         "view": if leads_with_visitors { "visitors" } else { "everybody" },
@@ -79,22 +94,29 @@ brief.values["place"] = json!({
         "area": gazetteer.district(code).filter(|_| field == "code").map(|it| &it.area),
         "flows": (!key.is_zone()).then(|| shelf.link("/flows", ("place", code))),
     });
-Ok(Some(brief))
+    Ok(Some(brief))
 }
 
 /// Adds the other places that a request names, each once; returns the texts that name none.
-fn add_rivals<'page>(shelf: &Shelf<'page>, zones: &[OwnZone], kind: Dimension, subjects: &mut Vec<Subject>) -> Vec<&'page str> {
-let mut unknown = Vec::new();
-for typed in RIVALS.map(|it| shelf.visit.field(it).trim()).into_iter().filter(|it| !it.is_empty()) {
-// Of several places, that with this code, or else one of the page's kind.
-let found = find::places(shelf, zones, typed).into_iter();
-match found.min_by_key(|(key, code)| (code != typed, *key != kind)) {
-Some((_, code)) if subjects.iter().any(|it| it.label.code == code) => {}
-Some((key, code)) => subjects.push(subject(shelf, key, &code)),
-None => unknown.push(typed),
-}
-}
-unknown
+fn add_rivals<'page>(
+    shelf: &Shelf<'page>,
+    zones: &[OwnZone],
+    kind: Dimension,
+    subjects: &mut Vec<Subject>,
+) -> Vec<&'page str> {
+    let mut unknown = Vec::new();
+    for typed in
+        RIVALS.map(|it| shelf.visit.field(it).trim()).into_iter().filter(|it| !it.is_empty())
+    {
+        // Of several places, that with this code, or else one of the page's kind.
+        let found = find::places(shelf, zones, typed).into_iter();
+        match found.min_by_key(|(key, code)| (code != typed, *key != kind)) {
+            Some((_, code)) if subjects.iter().any(|it| it.label.code == code) => {}
+            Some((key, code)) => subjects.push(subject(shelf, key, &code)),
+            None => unknown.push(typed),
+        }
+    }
+    unknown
 }
 
 /// The cuts of a page's answer, each with the position of its subject.
@@ -123,4 +145,3 @@ pub fn changes(shelf: &Shelf<'_>, cuts: &[(usize, Cut<'_>)]) -> Result<Vec<Value
     }
     Ok(changes)
 }
-

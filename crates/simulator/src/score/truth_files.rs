@@ -1,9 +1,10 @@
 //! The true cells behind the scores as files, so that any figure of a page can be held against them.
 //!
 //! `cells.csv` has a row for each cell and figure of a published table, with labels such as `present_in=LU1|day=2026-10-07`.
-//! `crowd.csv` has the people of the first cup match by home, age and gender.
+//! `crowd.csv` has the people of the first cup match by home, age and gender, `shared.csv` those who stayed in both of two
+//! districts, and `arrivals.csv` the stays that non-residents began from 09:00 to 18:00.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use jiff::civil::Weekday;
@@ -13,8 +14,9 @@ use super::{Choices, ProductScore, ScoreError, Scoring, Town, count};
 use crate::diary::{Diary, Stay};
 use crate::land::SPOTS;
 
-/// Customers and adults, by home district, home authority, age and gender.
-type Crowd<'labels> = BTreeMap<[&'labels str; 4], (u32, f64)>;
+/// Customers and adults by their labels.
+#[derive(Default)]
+struct Counts<'labels>(BTreeMap<Vec<&'labels str>, (u32, f64)>);
 
 /// As [`super::score`], and writes the true cells into the folder `to`.
 ///
@@ -26,7 +28,7 @@ pub fn score_and_keep_truth(
     folders: &[PathBuf],
     to: &Path,
 ) -> Result<Vec<ProductScore>, ScoreError> {
-    let mut crowd = Crowd::new();
+    let [mut crowd, mut shared, mut arrivals] = <[Counts<'_>; 3]>::default();
     let match_day = town.days.iter().find(|day| day.date.weekday() == Weekday::Wednesday);
     let is_at_match = |stay: &Stay| {
         match_day.is_some_and(|day| day.position == stay.day)
@@ -34,17 +36,32 @@ pub fn score_and_keep_truth(
             && (stay.minutes.start / 60, stay.minutes.end / 60) == (17, 23)
     };
     let products = count(town, choices, folders, &mut |diary: &Diary| {
+        let home = &choices.zoning.of_spots[diary.home];
         if diary.stays.iter().any(is_at_match) {
-            let home = &choices.zoning.of_spots[diary.home];
-            let labels =
-                [home.district.as_str(), &home.lad, diary.age_band.label(), diary.gender.code()];
-            let (customers, adults) = crowd.entry(labels).or_default();
-            *customers += 1;
-            *adults += diary.adults;
+            crowd.add(
+                &[&home.district, &home.lad, diary.age_band.label(), diary.gender.code()],
+                diary,
+            );
+        }
+        let district = |stay: &Stay| choices.zoning.of_spots[stay.spot].district.as_str();
+        let visited: BTreeSet<&str> = diary.stays.iter().map(district).collect();
+        for one in &visited {
+            for other in &visited {
+                shared.add(&[one, other], diary);
+            }
+        }
+        let by_day = diary.stays.iter().filter(|stay| (9..18).contains(&(stay.minutes.start / 60)));
+        for stay in by_day.filter(|stay| district(stay) != home.district) {
+            let kind = if town.days[usize::from(stay.day)].weekend { "weekend" } else { "weekday" };
+            arrivals.add(&[district(stay), kind], diary);
         }
     })?;
     write_cells(&products, &to.join("cells.csv"))
-        .and_then(|()| write_crowd(&crowd, &to.join("crowd.csv")))
+        .and_then(|()| {
+            crowd.write(&["district", "lad", "age_band", "gender"], &to.join("crowd.csv"))
+        })
+        .and_then(|()| shared.write(&["district", "also_in"], &to.join("shared.csv")))
+        .and_then(|()| arrivals.write(&["district", "day_type"], &to.join("arrivals.csv")))
         .map_err(|cause| ScoreError::new(to, &cause))?;
     Ok(products.into_iter().map(Scoring::finish).collect())
 }
@@ -75,11 +92,19 @@ fn write_cells(products: &[Scoring], path: &Path) -> csv::Result<()> {
     Ok(file.flush()?)
 }
 
-fn write_crowd(crowd: &Crowd<'_>, path: &Path) -> csv::Result<()> {
-    let mut file = csv::Writer::from_path(path)?;
-    file.write_record(["district", "lad", "age_band", "gender", "customers", "adults"])?;
-    for (labels, (customers, adults)) in crowd {
-        file.serialize((labels, customers, adults.round()))?;
+impl<'labels> Counts<'labels> {
+    fn add(&mut self, labels: &[&'labels str], person: &Diary) {
+        let (customers, adults) = self.0.entry(labels.to_vec()).or_default();
+        *customers += 1;
+        *adults += person.adults;
     }
-    Ok(file.flush()?)
+
+    fn write(&self, columns: &[&str], path: &Path) -> csv::Result<()> {
+        let mut file = csv::Writer::from_path(path)?;
+        file.write_record(columns.iter().chain(&["customers", "adults"]))?;
+        for (labels, (customers, adults)) in &self.0 {
+            file.serialize((labels, customers, adults.round()))?;
+        }
+        Ok(file.flush()?)
+    }
 }

@@ -9,6 +9,7 @@ use super::{changes, figures};
 use crate::brief::{Brief, Cut, Form, Panel, Question, Shelf, Subject};
 use crate::cells;
 use crate::map::{self, Map};
+use crate::pages::area::around;
 
 /// The most rows of a ranking, in its file; the page shows the first few.
 const RANKED: usize = 200;
@@ -33,7 +34,8 @@ pub const PRESENT_IN_PART: Question<'_> = Question {
 };
 
 pub const MONTHLY: Question<'_> = Question { id: "monthly", products: STAYS, ..Question::PEOPLE };
-pub const RESIDENTS: Question<'_> = Question { id: "residents", products: &["residents"], ..Question::PEOPLE };
+pub const RESIDENTS: Question<'_> =
+    Question { id: "residents", products: &["residents"], ..Question::PEOPLE };
 
 pub const HOURS: Question<'_> = Question {
     id: "hours",
@@ -102,7 +104,8 @@ const PANELS: [Question<'_>; 11] = [
 
 /// `zone` is the first subject, if that is an own zone.
 pub fn describe(shelf: &Shelf<'_>, subjects: &[Subject], zone: Option<&OwnZone>) -> Result<Brief> {
-    let (figures, cuts) = figures(shelf, &[PRESENT, PRESENT_IN_PART, MONTHLY, RESIDENTS], subjects)?;
+    let (figures, cuts) =
+        figures(shelf, &[PRESENT, PRESENT_IN_PART, MONTHLY, RESIDENTS], subjects)?;
     let hours = shelf.ask(&HOURS, subjects)?;
     let hours = if hours.is_some() { hours } else { shelf.ask(&PARTS, subjects)? };
     let mut panels: Vec<Panel> = hours.into_iter().chain(shelf.ask(&ARRIVALS, subjects)?).collect();
@@ -110,6 +113,9 @@ pub fn describe(shelf: &Shelf<'_>, subjects: &[Subject], zone: Option<&OwnZone>)
         Some(zone) => Some(zone_map(shelf, zone, &subjects[..1])?),
         None => cuts.first().map(|(_, cut)| nearby(shelf, cut, subjects)).transpose()?.flatten(),
     });
+    if let Some(zone) = zone.filter(|_| figures.is_empty()) {
+        panels.extend(around::panels(shelf, zone, 1)?.pop().map(|it| Panel { id: "around", ..it }));
+    }
     let mut lacking = Vec::new();
     for question in PANELS.iter().filter(|it| it.split.is_none() || subjects.len() == 1) {
         match shelf.ask(question, subjects)? {

@@ -47,22 +47,39 @@ pub fn panels(shelf: &Shelf<'_>, subjects: &[Subject]) -> Result<Vec<Panel>> {
 }
 
 /// `None` if the whole of a subject is unknown.
-fn as_shares(shelf: &Shelf<'_>, question: &Question<'_>, subjects: &[Subject], counts: &Panel) -> Result<Option<Panel>> {
+fn as_shares(
+    shelf: &Shelf<'_>,
+    question: &Question<'_>,
+    subjects: &[Subject],
+    counts: &Panel,
+) -> Result<Option<Panel>> {
     let everybody = Subject::everybody();
-    let base = shelf.cut(&Question { products: &["profiles", "residents"], by: question.by, ..Question::PEOPLE }, &everybody)?;
+    let base = shelf.cut(
+        &Question { products: &["profiles", "residents"], by: question.by, ..Question::PEOPLE },
+        &everybody,
+    )?;
     let mut panel = Panel { measure: "visitor_share", ..counts.clone() };
-    for series in panel.series.iter_mut().filter(|it| it.cells.iter().any(|it| it.value.is_some())) {
-        let total = shelf.cut(&Question { measures: &[counts.measure], ..FOOTFALL }, &subjects[series.subject])?;
+    for series in panel.series.iter_mut().filter(|it| it.cells.iter().any(|it| it.value.is_some()))
+    {
+        let total = shelf.cut(
+            &Question { measures: &[counts.measure], ..FOOTFALL },
+            &subjects[series.subject],
+        )?;
         let total = total.as_ref().and_then(|it| it.cells.first()).filter(|_| !series.is_wider);
         let Some(whole) = Partition::new(&series.cells, total) else { return Ok(None) };
         if subjects.len() == 1 {
-            let returning = whole.share(|it| it.code != "new").filter(|_| counts.by == Dimension::VisitFrequency.name());
-            let median = median(&whole.percentages()).filter(|_| counts.by == Dimension::Dwell.name());
+            let returning = whole
+                .share(|it| it.code != "new")
+                .filter(|_| counts.by == Dimension::VisitFrequency.name());
+            let median =
+                median(&whole.percentages()).filter(|_| counts.by == Dimension::Dwell.name());
             panel.more = json!({ "returning": returning.map(|it| Cell::percentage("", Some(it))), "median": median });
         }
         series.cells = whole.percentages();
         // Adults are indexed on adults, and customers on customers.
-        let alike = base.as_ref().filter(|it| origin(it.release, it.measure).whom == series.origins[0].whom);
+        let alike = base
+            .as_ref()
+            .filter(|it| origin(it.release, it.measure).whom == series.origins[0].whom);
         if let Some(base) = alike.and_then(|it| Partition::new(&it.cells, None)) {
             for cell in &mut series.cells {
                 add_index(cell, &base);
@@ -91,5 +108,6 @@ fn median(percentages: &[Cell]) -> Option<String> {
         }
         None
     };
-    middle(&mut percentages.iter()).filter(|it| middle(&mut percentages.iter().rev()).as_ref() == Some(it))
+    middle(&mut percentages.iter())
+        .filter(|it| middle(&mut percentages.iter().rev()).as_ref() == Some(it))
 }

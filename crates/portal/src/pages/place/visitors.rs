@@ -12,13 +12,25 @@ use crate::brief::{Brief, Cut, Form, Label, Panel, Question, Shelf, Subject};
 use crate::cells::Cell;
 use crate::change::Change;
 
-pub const FOOTFALL: Question<'_> = Question { id: "footfall", products: &["footfall", "zone_footfall"], measures: &["average_day"], ..Question::PEOPLE };
+pub const FOOTFALL: Question<'_> = Question {
+    id: "footfall",
+    products: &["footfall", "zone_footfall"],
+    measures: &["average_day"],
+    ..Question::PEOPLE
+};
 
-pub const DIFFERENT: Question<'_> = Question { id: "non_residents", measures: &["rows"], ..FOOTFALL };
+pub const DIFFERENT: Question<'_> =
+    Question { id: "non_residents", measures: &["rows"], ..FOOTFALL };
 
-pub const DAYS: Question<'_> = Question { id: "footfall_days", form: Form::Columns, by: &[Dimension::Day], ..DIFFERENT };
+pub const DAYS: Question<'_> =
+    Question { id: "footfall_days", form: Form::Columns, by: &[Dimension::Day], ..DIFFERENT };
 
-const HOURS: Question<'_> = Question { id: "footfall_hours", products: FOOTFALL.products, may_widen: true, ..everybody::HOURS };
+const HOURS: Question<'_> = Question {
+    id: "footfall_hours",
+    products: FOOTFALL.products,
+    may_widen: true,
+    ..everybody::HOURS
+};
 
 /// Trading hours, and the evening economy as town centres report it; hours from 24 are those after midnight.
 const SPANS: [(&str, Range<u8>); 2] = [("trading", 9..18), ("evening", 18..30)];
@@ -28,6 +40,7 @@ pub fn describe(shelf: &Shelf<'_>, subjects: &[Subject], zone: Option<&OwnZone>)
     let (figures, _) = figures(shelf, &[FOOTFALL, DIFFERENT], subjects)?;
     let footfall = shelf.cuts(&FOOTFALL, subjects)?;
     let mut panels = Vec::from_iter(week::panel(shelf, subjects)?);
+    panels.extend(panels.first().map(|it| week::by_kind_of_day(shelf, it)));
     panels.extend(catchment::panels(shelf, subjects, zone)?);
     panels.extend(shelf.ask(&HOURS, subjects)?);
     panels.extend(spans(shelf, subjects)?);
@@ -43,18 +56,27 @@ pub fn describe(shelf: &Shelf<'_>, subjects: &[Subject], zone: Option<&OwnZone>)
 
 /// The two subjects with most visitors, and whether the first is clearly ahead.
 fn leaders(footfall: &[(usize, Cut<'_>)]) -> Option<Value> {
-    let published = footfall.iter().filter_map(|(subject, cut)| Some((cut.cells.first()?.value?, subject, &cut.cells[0])));
+    let published = footfall
+        .iter()
+        .filter_map(|(subject, cut)| Some((cut.cells.first()?.value?, subject, &cut.cells[0])));
     let mut ranked: Vec<_> = published.collect();
     ranked.sort_by(|(one, ..), (other, ..)| other.total_cmp(one));
     let [(_, first, most), (_, second, next), ..] = ranked[..] else { return None };
-    Some(json!({ "first": first, "second": second, "cell": most, "is_clear": Change::is_clearly_larger(most, next) }))
+    Some(
+        json!({ "first": first, "second": second, "cell": most, "is_clear": Change::is_clearly_larger(most, next) }),
+    )
 }
 
 /// The hours that visitors spend in each place in trading hours and in the evening, on each kind of day.
 fn spans(shelf: &Shelf<'_>, subjects: &[Subject]) -> Result<Option<Panel>> {
-    let cuts = shelf.cuts(&Question { measures: FOOTFALL.measures, may_widen: false, ..HOURS }, subjects)?;
+    let cuts = shelf
+        .cuts(&Question { measures: FOOTFALL.measures, may_widen: false, ..HOURS }, subjects)?;
     let Some((_, first)) = cuts.first() else { return Ok(None) };
-    let mut panel = Panel { by: "hours", measure: "visitor_hours", ..shelf.panel(("spans", Form::Bars), first) };
+    let mut panel = Panel {
+        by: "hours",
+        measure: "visitor_hours",
+        ..shelf.panel(("spans", Form::Bars), first)
+    };
     for (subject, mut cut) in cuts {
         let mut sums = Vec::new();
         for day_type in DAY_TYPES {
@@ -64,12 +86,18 @@ fn spans(shelf: &Shelf<'_>, subjects: &[Subject]) -> Result<Option<Panel>> {
                 continue;
             }
             sums.extend(SPANS.map(|(name, span)| {
-                let is_inside = |it: &&Cell| span.clone().any(|hour| it.code.parse() == Ok(hour % 24));
+                let is_inside =
+                    |it: &&Cell| span.clone().any(|hour| it.code.parse() == Ok(hour % 24));
                 Cell::sum(&format!("{day_type}_{name}"), hours.iter().filter(is_inside))
             }));
         }
         (cut.at, cut.cells) = (Vec::new(), sums);
-        panel.add(shelf.series(subject, &cut), |code| Label { key: "hours", code: code.to_owned(), ..Label::default() });
+        panel.add(shelf.series(subject, &cut), |code| Label {
+            key: "hours",
+            code: code.to_owned(),
+            ..Label::default()
+        });
     }
+    panel.retain(|it| it.value.is_some());
     Ok(Some(panel))
 }

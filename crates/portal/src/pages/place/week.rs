@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use error::Result;
 use jiff::ToSpan;
 use jiff::civil::{Date, Weekday};
+use publication::dimension::Dimension;
 use publication::{MISSING, Manifest, Period};
 use serde::Serialize;
 use serde_json::json;
@@ -43,18 +44,57 @@ pub fn panel(shelf: &Shelf<'_>, subjects: &[Subject]) -> Result<Option<Panel>> {
     for (subject, cut) in &cuts {
         let calendar = calendar(shelf, cut);
         // 52 weeks, and not a year, so that each day meets the same day of the week.
-        let [now, before, last_year] = [0, 1, 52].map(|back: i32| read(shelf, *subject, cut, &calendar, start.saturating_sub(back.weeks())));
+        let [now, before, last_year] = [0, 1, 52].map(|back: i32| {
+            read(shelf, *subject, cut, &calendar, start.saturating_sub(back.weeks()))
+        });
         let (now, before, last_year) = (now?, before?, last_year?);
         totals.push(json!({
             "subject": subject, "total": Cell::sum("", &now.cells), "days": now.cells.iter().filter_map(|it| it.value).count(),
             "before": compare(&before.cells, &now.cells), "last_year": compare(&last_year.cells, &now.cells),
         }));
         panel.series.push(now);
-        panel.series.extend([before, last_year].into_iter().filter(|it| subjects.len() == 1 && !it.origins.is_empty()));
+        panel.series.extend(
+            [before, last_year]
+                .into_iter()
+                .filter(|it| subjects.len() == 1 && !it.origins.is_empty()),
+        );
     }
     let offered: Vec<String> = offered.iter().map(Date::to_string).collect();
     panel.more = json!({ "start": start.to_string(), "offered": offered, "totals": totals });
     Ok(Some(panel))
+}
+
+/// The visits of a [`panel`]'s week from Monday to Friday, and at its weekend.
+pub fn by_kind_of_day(shelf: &Shelf<'_>, week: &Panel) -> Panel {
+    let is_weekend = |it: &&Cell| {
+        it.code.parse::<Date>().is_ok_and(|day| day.weekday().to_monday_one_offset() > 5)
+    };
+    let mut panel = Panel {
+        id: "day_types",
+        form: Form::Bars,
+        by: "day_type",
+        measure: "visits",
+        words: week.words,
+        ..Panel::default()
+    };
+    for series in week.series.iter().filter(|it| it.cells[0].code == week.series[0].cells[0].code) {
+        let (weekend, weekdays): (Vec<&Cell>, Vec<&Cell>) =
+            series.cells.iter().partition(is_weekend);
+        let cells = vec![
+            Cell::sum("monday_to_friday", weekdays),
+            Cell::sum("saturday_and_sunday", weekend),
+        ];
+        let (at, origins) = (
+            series.part.iter().cloned().collect(),
+            series.origins.iter().take(1).cloned().collect(),
+        );
+        shelf.add(
+            &mut panel,
+            Some(Dimension::DayType),
+            Series { part: None, at, origins, cells, ..series.clone() },
+        );
+    }
+    panel
 }
 
 fn label(key: &'static str, code: String) -> Label {
@@ -71,8 +111,11 @@ fn calendar<'page>(shelf: &Shelf<'page>, cut: &Cut<'_>) -> Calendar<'page> {
     for release in shelf.history(cut.release) {
         if obstacle(cut.release, release).is_none_or(|why| why == "uneven") {
             let loaded = release.days();
-            let month = release.period.parse::<Period>().into_iter().flat_map(Period::days).enumerate();
-            let days = month.filter(|(at, _)| loaded.as_ref().is_none_or(|it| it.positions().any(|own| own == *at)));
+            let month =
+                release.period.parse::<Period>().into_iter().flat_map(Period::days).enumerate();
+            let days = month.filter(|(at, _)| {
+                loaded.as_ref().is_none_or(|it| it.positions().any(|own| own == *at))
+            });
             calendar.extend(days.map(|(_, day)| (day, release)));
         }
     }
@@ -93,8 +136,15 @@ fn whole_weeks(days: &BTreeSet<Date>) -> Vec<Date> {
 }
 
 /// Seven days of a subject.
-fn read(shelf: &Shelf<'_>, subject: usize, cut: &Cut<'_>, calendar: &Calendar<'_>, start: Date) -> Result<Series> {
-    let mut releases: Vec<&Manifest> = days_from(start).filter_map(|it| calendar.get(&it).copied()).collect();
+fn read(
+    shelf: &Shelf<'_>,
+    subject: usize,
+    cut: &Cut<'_>,
+    calendar: &Calendar<'_>,
+    start: Date,
+) -> Result<Series> {
+    let mut releases: Vec<&Manifest> =
+        days_from(start).filter_map(|it| calendar.get(&it).copied()).collect();
     releases.dedup_by(|one, other| one.id == other.id);
     let mut measured = Vec::new();
     for release in &releases {
@@ -117,13 +167,15 @@ fn read(shelf: &Shelf<'_>, subject: usize, cut: &Cut<'_>, calendar: &Calendar<'_
 fn compare(before: &[Cell], now: &[Cell]) -> Option<Comparison> {
     let both = || before.iter().zip(now).filter(|(old, new)| old.value.and(new.value).is_some());
     let (old, new): (Vec<&Cell>, Vec<&Cell>) = both().unzip();
-    let daily = both().filter_map(|(old, new)| Some((new.code.clone(), Change::between(old, new)?)));
+    let daily =
+        both().filter_map(|(old, new)| Some((new.code.clone(), Change::between(old, new)?)));
     // The largest of seven changes passes its own range by chance too often; 1.4 times that range allows for seven tries.
     let clear = daily.filter(|(_, it)| it.value.abs() > 1.4 * (it.hi - it.value));
     Some(Comparison {
         days: old.len(),
         change: Change::between(&Cell::sum("", old), &Cell::sum("", new))?,
-        standout: clear.max_by(|(_, one), (_, other)| one.value.abs().total_cmp(&other.value.abs())),
+        standout: clear
+            .max_by(|(_, one), (_, other)| one.value.abs().total_cmp(&other.value.abs())),
     })
 }
 
@@ -146,7 +198,12 @@ mod tests {
     fn a_hidden_day_is_no_fall_and_a_crowd_stands_out() {
         let week = |days: [f64; 3]| days.map(|it| Cell::example(&it.to_string(), it));
         let quiet = compare(&week([900.0, 900.0, 500.0]), &week([910.0, 890.0, 0.0])).unwrap();
-        assert!(quiet.days == 2 && quiet.change.lo < 0.0 && quiet.change.hi > 0.0 && quiet.standout.is_none());
+        assert!(
+            quiet.days == 2
+                && quiet.change.lo < 0.0
+                && quiet.change.hi > 0.0
+                && quiet.standout.is_none()
+        );
         let busy = compare(&week([900.0; 3]), &week([1_000.0, 2_000.0, 900.0])).unwrap();
         assert_eq!(busy.standout.unwrap().0, "2000");
         assert!(compare(&week([0.0; 3]), &week([900.0; 3])).is_none());
