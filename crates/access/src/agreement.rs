@@ -5,6 +5,7 @@
 //! is refused. A refusal is decided from the words of the request, the agreement and the date, and names the rule that
 //! refused; it never depends on data.
 
+mod clients;
 mod draft;
 mod file;
 mod folder;
@@ -18,6 +19,7 @@ use jiff::civil::Date;
 use crate::error::{AccessError, Result};
 use crate::name::{Name, excerpt};
 
+pub use clients::{ClientFiles, Clients};
 pub use draft::Draft;
 pub use folder::Agreements;
 pub use periods::Periods;

@@ -19,6 +19,7 @@
 //! | `F01`, `F07` | fault | the file system or the system's random generator failed |
 
 mod agreement;
+mod client_use;
 mod entropy;
 mod error;
 mod login;
@@ -45,3 +46,8 @@ pub use store::Accounts;
 pub use token::{Bearer, IssuedToken, NewToken, Scope, Scopes, Token};
 pub use trail::{Event, Happened, Trail, system_user};
 pub use users::{NewUser, User};
+#[doc(hidden)]
+pub use {
+    agreement::{ClientFiles, Clients},
+    client_use::{ClientUse, DailyUse, UseKind},
+};

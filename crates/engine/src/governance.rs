@@ -5,7 +5,11 @@
 pub(crate) mod acknowledged;
 pub(crate) mod agreements;
 pub(crate) mod approval;
+mod client_places;
+mod clients;
 pub(crate) mod effect;
+pub(crate) mod event_brief;
+pub(crate) mod event_briefs;
 pub(crate) mod evidence;
 pub(crate) mod freeze;
 pub(crate) mod gate;

@@ -53,6 +53,10 @@ pub use crate::governance::acknowledged::Acknowledged;
 pub use crate::governance::agreements::{Checked, Recipient, agreements};
 pub use crate::governance::approval::{Approved, Proposal};
 pub use crate::governance::effect::{ChangedLimit, PolicyEffect};
+#[doc(hidden)]
+pub use crate::governance::event_brief::{
+    BriefFigures, BriefRequest, BriefStage, EventBrief, PublicBrief, public_briefs,
+};
 pub use crate::governance::freeze::{Frozen, check_open, freeze, record_freezes};
 pub use crate::governance::held::{Compared, Review};
 pub use crate::governance::inbox::Inbox;

@@ -42,3 +42,5 @@ pub use tables::{
     Cell, Code, Facts, Key, Level, Licence, Measure, Shape, Status, Table, Tables, Value,
 };
 pub use xlsx::xlsx;
+#[doc(hidden)]
+pub use xlsx::{Brand, BriefSheet, BriefWorkbook, branded_xlsx, logo_media_type};

@@ -4,6 +4,8 @@
 //! merged cells, no blank rows, shorthand explained, header frozen, numbers as numbers. Every text is
 //! written as text: a label that looks like a formula stays a label. Times are the release's.
 
+mod brand;
+mod brief;
 mod front;
 mod sheet;
 mod text;
@@ -15,6 +17,8 @@ use rust_xlsxwriter::{DocProperties, ExcelDateTime, Workbook, XlsxError};
 use crate::error::{Result, Wrong};
 use crate::file::{File, Kind};
 use crate::tables::{Table, Tables};
+pub use brand::{Brand, logo_media_type};
+pub use brief::{BriefSheet, BriefWorkbook};
 use sheet::Place;
 pub(crate) use text::text;
 
@@ -32,11 +36,19 @@ const SHEET_NAME: usize = 31;
 /// # Errors
 /// [`Wrong`] when the workbook cannot be written.
 pub fn xlsx(tables: &Tables) -> Result<File> {
-    let bytes = book(tables).map_err(|cause| Wrong::writing(PATH)(&cause))?;
+    branded_xlsx(tables, None)
+}
+
+/// The same under a reseller's name and logo, above the citation of its publisher.
+///
+/// # Errors
+/// As [`xlsx`].
+pub fn branded_xlsx(tables: &Tables, brand: Option<&Brand>) -> Result<File> {
+    let bytes = book(tables, brand).map_err(|cause| Wrong::writing(PATH)(&cause))?;
     Ok(File::new(PATH, Kind::Xlsx, bytes))
 }
 
-fn book(tables: &Tables) -> std::result::Result<Vec<u8>, XlsxError> {
+fn book(tables: &Tables, brand: Option<&Brand>) -> std::result::Result<Vec<u8>, XlsxError> {
     let facts = tables.facts();
     let mut book = Workbook::new();
     let properties = DocProperties::new()
@@ -45,7 +57,7 @@ fn book(tables: &Tables) -> std::result::Result<Vec<u8>, XlsxError> {
         .set_creation_datetime(&ExcelDateTime::from_timestamp(tables.created().as_second())?);
     book.set_properties(&properties);
     let places = places(tables);
-    front::cover(book.add_worksheet(), tables, &places)?;
+    front::cover(book.add_worksheet(), tables, &places, brand)?;
     front::notes(book.add_worksheet(), tables)?;
     for (place, number) in places.iter().zip(1..) {
         if let Some(name) = &place.sheet {

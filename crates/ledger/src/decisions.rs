@@ -220,6 +220,13 @@ impl Decisions {
         needed.saturating_sub(self.count(&agreed.key()))
     }
 
+    /// Whether any officer approved an agreement that does not hold yet.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_approval(&self, agreed: &Agreed) -> bool {
+        self.count(&agreed.key()) > 0
+    }
+
     /// How many officers are still to approve a policy before it may hold.
     #[must_use]
     pub fn missing(&self, hash: &str, limits: &Limits) -> usize {

@@ -14,6 +14,7 @@ mod decisions;
 pub mod disk;
 mod entry;
 mod error;
+mod event_brief;
 pub mod evidence;
 mod history;
 mod officers;
@@ -37,6 +38,8 @@ pub use entry::{
     PlanHash, Publication, Record, Restoration, Rules, Step, Withdrawal,
 };
 pub use error::{ChargeError, LedgerError};
+#[doc(hidden)]
+pub use event_brief::{BriefAct, BriefName};
 pub use history::{Charged, History, State};
 pub use officers::{BOTH, Nomination, Officers, WAIT_DAYS};
 pub use proof::{ConsistencyProof, InclusionProof, ProofError};

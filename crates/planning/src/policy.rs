@@ -10,6 +10,7 @@ mod changes;
 mod choice;
 mod claim;
 pub mod clip;
+mod event_venue;
 mod exact;
 mod explain;
 mod file;
@@ -52,6 +53,8 @@ pub use changes::{differences, keep, kept};
 pub use choice::Draft;
 pub use claim::{Claim, Importance};
 use error::{Error, Result, io_error};
+#[doc(hidden)]
+pub use event_venue::EventVenue;
 pub use explain::{at, explain, times};
 pub use fit::Fitted;
 pub use forecast::{Expected, Forecast, ForecastBasis, chance};
@@ -227,6 +230,7 @@ impl Policy {
         };
         let path = folder.join("policy.toml");
         let main = file::PolicyFile::parse(&path, &text(&path)?)?;
+        event_venue::check(&main.event_venues, &path)?;
         let mut products = main
             .products
             .iter()

@@ -20,6 +20,8 @@ mod dates;
 mod described;
 mod dialect;
 mod earlier_sites;
+#[doc(hidden)]
+pub mod event;
 mod explain;
 mod expression;
 mod facts;

@@ -5,7 +5,7 @@
 //! NULL and its status `[c]`. The numbers of `weighted.csv` follow. After `period`, `_all` has `release`, its id, and `superseded`, whether a later release
 //! of the month replaced it.
 
-mod authority;
+pub(crate) mod authority;
 mod batches;
 mod cache;
 mod columns;

@@ -40,7 +40,7 @@ pub fn ask(session: &QuerySession<'_>, trail: &Trail, sql: &str, csv: bool) -> R
 }
 
 /// Notes in the trail what was charged for an answer.
-pub fn note_charges(answer: &Answer, trail: &Trail) -> Result<()> {
+fn note_charges(answer: &Answer, trail: &Trail) -> Result<()> {
     for it in answer.paid.iter().filter(|it| it.charged != Budget::ZERO) {
         trail.note(Happened::Charged, None, None, Some(&it.id)).map_err(of_access)?;
     }

@@ -9,6 +9,7 @@ mod door;
 mod wires {
     mod away;
     mod binding;
+    mod clients;
     mod files;
     mod flight;
     mod functions;

@@ -67,7 +67,15 @@ impl Draft {
         file::parse(&Name::new(partner)?, &self.text())
     }
 
-    fn text(&self) -> String {
+    /// The same for a partner that may add clients.
+    ///
+    /// # Errors
+    /// As [`Self::agreement`].
+    pub fn agreement_of_reseller(&self, partner: &str) -> Result<Agreement> {
+        file::parse(&Name::new(partner)?, &format!("{}adds_clients = true\n", self.text()))
+    }
+
+    pub(super) fn text(&self) -> String {
         let quoted = |it: &String| Value::from(it.as_str()).to_string();
         let list = |it: &Vec<String>| Some(Value::from(it.clone()).to_string());
         let kind = self.kind.map(|it| match it {

@@ -12,7 +12,7 @@
 //! authority = false          # when it is left out; `kind = "government"` must state it
 //! ```
 //!
-//! The keys of [`Terms`] are optional.
+//! The keys of [`Terms`] are optional, and so are `adds_clients` and `client`.
 
 use error::Code;
 use jiff::civil::Date;
@@ -43,6 +43,9 @@ struct File {
     #[serde(default)]
     resale: Vec<String>,
     under: Option<String>,
+    #[serde(default)]
+    adds_clients: bool,
+    client: Option<String>,
     accreditation: Option<Accreditation>,
     #[serde(default, deserialize_with = "date_if_any")]
     twin_evaluated: Option<Date>,
@@ -52,6 +55,18 @@ impl File {
     fn terms(&self) -> Result<Terms> {
         let licence = self.licence.iter().flat_map(|it| [it.name.clone(), it.url.clone()]);
         check_list("licence", &licence.collect::<Vec<_>>())?;
+        check_list("client", self.client.as_slice())?;
+        if self.client.is_some() && self.under.is_none() {
+            return Err(AccessError::input(Code::A06, "a `client` has no seller")
+                .remedy("name the seller in `under`, or remove `client`"));
+        }
+        if self.adds_clients && (self.authority == Some(true) || self.client.is_some()) {
+            return Err(AccessError::input(
+                Code::A06,
+                "`adds_clients` is true for a public authority or a client",
+            )
+            .remedy("remove it; they pass nothing on"));
+        }
         check_list("contact", self.contact.as_slice())?;
         check_list("identification", self.identification.as_slice())?;
         let accredited =
@@ -72,6 +87,28 @@ impl File {
             accreditation: self.accreditation.clone(),
             twin_evaluated: self.twin_evaluated,
         })
+    }
+}
+
+impl Agreement {
+    /// Another version of it, without its sellers'; `None` if that text is invalid.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_text(&self, text: &str) -> Option<Self> {
+        parse(&self.partner, text).ok()
+    }
+
+    /// Whether its partner may propose clients to the officers.
+    #[must_use]
+    pub fn adds_clients(&self) -> bool {
+        toml::from_str::<File>(&self.text).is_ok_and(|file| file.adds_clients)
+    }
+
+    /// What its seller calls it, if it is a client that the seller added.
+    #[must_use]
+    pub fn client_title(&self) -> Option<String> {
+        self.terms.under.as_ref()?;
+        toml::from_str::<File>(&self.text).ok()?.client
     }
 }
 

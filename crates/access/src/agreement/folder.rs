@@ -18,7 +18,7 @@ const CHAIN_MOST: usize = 4;
 /// The agreements of an instance.
 #[derive(Clone, Debug)]
 pub struct Agreements {
-    folder: PathBuf,
+    pub(super) folder: PathBuf,
 }
 
 impl Agreements {
@@ -33,15 +33,6 @@ impl Agreements {
     /// # Errors
     /// `F01` when the folder cannot be read.
     pub fn all(&self) -> Result<Vec<(PathBuf, Result<Agreement>)>> {
-        let failed = |cause: io::Error| AccessError::disk("read agreements", &self.folder, &cause);
-        let entries = match fs::read_dir(&self.folder) {
-            Err(cause) if cause.kind() == io::ErrorKind::NotFound => return Ok(Vec::new()),
-            entries => entries.map_err(failed)?,
-        };
-        let paths = entries.map(|it| Ok(it.map_err(failed)?.path()));
-        let mut paths: Vec<PathBuf> = paths.collect::<Result<_>>()?;
-        paths.retain(|it| it.extension().is_some_and(|it| it == "toml"));
-        paths.sort();
         let read = |path: PathBuf| {
             let stem = path.file_stem().and_then(|it| it.to_str()).unwrap_or_default();
             let partner = Name::new(stem).map_err(|cause| {
@@ -55,7 +46,7 @@ impl Agreements {
             let agreement = partner.and_then(|it| self.read(&it));
             (path, agreement)
         };
-        Ok(paths.into_iter().map(read).collect())
+        Ok(files(&self.folder)?.into_iter().map(read).collect())
     }
 
     /// The agreement of `partner`.
@@ -123,7 +114,11 @@ impl Agreements {
 
     /// The agreement of `partner` with those of its sellers.
     fn read(&self, partner: &Name) -> Result<Agreement> {
-        let own = self.read_alone(partner)?;
+        self.with_sellers(self.read_alone(partner)?)
+    }
+
+    /// An agreement with those of its sellers as they are now, if each is within the next.
+    pub(super) fn with_sellers(&self, own: Agreement) -> Result<Agreement> {
         let mut chain: Vec<Agreement> = Vec::new();
         loop {
             let buyer = chain.last().unwrap_or(&own);
@@ -157,6 +152,20 @@ impl Agreements {
         };
         Ok((path, text))
     }
+}
+
+/// The files of agreements in a folder, by name.
+pub(super) fn files(folder: &Path) -> Result<Vec<PathBuf>> {
+    let failed = |cause: io::Error| AccessError::disk("read agreements", folder, &cause);
+    let entries = match fs::read_dir(folder) {
+        Err(cause) if cause.kind() == io::ErrorKind::NotFound => return Ok(Vec::new()),
+        entries => entries.map_err(failed)?,
+    };
+    let paths = entries.map(|it| Ok(it.map_err(failed)?.path()));
+    let mut paths: Vec<PathBuf> = paths.collect::<Result<_>>()?;
+    paths.retain(|it| it.extension().is_some_and(|it| it == "toml"));
+    paths.sort();
+    Ok(paths)
 }
 
 impl Agreement {

@@ -3,7 +3,7 @@
 //!
 //! Whether numbers are personal data depends on the means that their recipient reasonably has (C-413/23 P, EDPS v SRB),
 //! so each agreement states them. A sub-buyer has its own agreement under that of its seller, and never more than the
-//! seller has. Source: governance §2.
+//! seller has. Proof: clients.md. Source: governance §2.
 
 use error::Code;
 use jiff::civil::Date;
@@ -91,13 +91,19 @@ impl Agreement {
     /// `A06`, naming the first key that gives more.
     pub(super) fn check_within(&self, seller: &Self) -> Result<()> {
         let (own, theirs) = (&self.partner, &seller.partner);
-        if !seller.terms.resale.contains(own) {
+        let is_client = self.client_title().is_some();
+        if is_client && !seller.adds_clients() {
+            return Err(AccessError::input(Code::A06, format!("{theirs} may not add clients"))
+                .remedy(format!("write `adds_clients = true` in the agreement of {theirs}")));
+        }
+        if !is_client && !seller.terms.resale.contains(own) {
             return Err(AccessError::input(Code::A06, format!("{theirs} may not resell to {own}"))
                 .remedy(format!("add \"{own}\" to `resale` in the agreement of {theirs}")));
         }
         let within = |own: &[String], theirs: &[String]| own.iter().all(|it| theirs.contains(it));
-        // An empty list of areas means all of them.
-        let is_local = !self.areas.is_empty() && within(&self.areas, &seller.areas);
+        // An empty list of areas means all of them. A client may name a town in its seller's region: the gate, which
+        // knows the geography, compares their sectors.
+        let is_local = !self.areas.is_empty() && (is_client || within(&self.areas, &seller.areas));
         let last = self
             .periods
             .to()
@@ -111,6 +117,9 @@ impl Agreement {
             ("authority", self.authority || !seller.authority),
             // Its share of the reserve would come on top of the seller's.
             ("questions", !self.questions),
+            // A share would pay for releases of its own zones, which its seller does not see.
+            ("share", !is_client || self.share.billionths() == 0),
+            ("resale", !is_client || self.terms.resale.is_empty()),
         ];
         let Some((key, _)) = keys.into_iter().find(|it| !it.1) else { return Ok(()) };
         Err(AccessError::input(

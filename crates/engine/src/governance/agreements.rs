@@ -5,13 +5,14 @@
 
 use std::path::PathBuf;
 
-use access::{Agreement, Agreements, Licence, Use};
+use access::{Agreement, Agreements, Clients, Licence, Use};
 use error::Code;
 use jiff::civil::Date;
 use ledger::disk::Patience;
 use ledger::{Agreed, History, Ledger, Record};
 use serde::Serialize;
 
+use super::client_places::check_places;
 use super::rules::operator;
 use crate::run::Run;
 use error::{Error, Result};
@@ -36,6 +37,8 @@ impl Checked {
     pub fn wrong(&self, today: Date) -> Option<Error> {
         match &self.agreement {
             Err(cause) => Some(cause.clone()),
+            // Its seller chose the day, so the end of a client is nothing for the operator to mend.
+            Ok(it) if it.client_title().is_some() => None,
             Ok(it) => {
                 let expired = it.check(&Use::default(), today).err();
                 expired.map(|it| of_access(it).at(self.file.display()))
@@ -53,6 +56,7 @@ pub fn agreements(instance: &Instance, policy: &Policy) -> Result<Vec<Checked>> 
     let checked = all.into_iter().map(|(file, agreement)| {
         let agreement = agreement.map_err(of_access).and_then(|it| {
             Places::new(&policy.geography, &it.areas)?;
+            check_places(&policy.geography, &it)?;
             it.products.iter().try_for_each(|it| product::named(it).map(drop))?;
             Ok(it)
         });
@@ -99,9 +103,23 @@ impl Run<'_> {
     /// # Errors
     /// A fault when agreements or ledger cannot be read.
     pub fn recipients(&self) -> Result<Vec<Recipient>> {
-        let history = self.history()?;
         let all = agreements(self.instance, self.policy)?.into_iter();
-        let described = all.filter_map(|it| it.agreement.ok()).map(|it| {
+        self.described(all.filter_map(|it| it.agreement.ok()))
+    }
+
+    /// The agreements that lack approvals, and the terms that partners propose for their clients.
+    pub(crate) fn waiting_agreements(&self) -> Result<Vec<Recipient>> {
+        let mut proposals = Clients::of(&self.instance.root).proposals().map_err(of_access)?;
+        proposals.retain(|it| check_places(&self.policy.geography, it).is_ok());
+        let mut waiting = self.recipients()?;
+        waiting.retain(|it| it.missing > 0);
+        waiting.extend(self.described(proposals.into_iter())?);
+        Ok(waiting)
+    }
+
+    fn described(&self, all: impl Iterator<Item = Agreement>) -> Result<Vec<Recipient>> {
+        let history = self.history()?;
+        let described = all.map(|it| {
             let (partner, due) = (it.partner.to_string(), self.unrecorded(&history, &it));
             let downloads = history.entries().iter().filter(
                 |entry| matches!(&entry.record, Record::Download(it) if it.partner == partner),
@@ -152,6 +170,7 @@ impl Run<'_> {
     /// Refuses an agreement that officers are still to approve, or whose seller's is; records one that needs nothing more,
     /// unless another command writes to the ledger.
     pub(crate) fn check_in_force(&self, agreement: &Agreement) -> Result<()> {
+        check_places(&self.policy.geography, agreement)?;
         let history = self.history()?;
         let due: Vec<_> =
             agreement.with_chain().filter_map(|it| self.unrecorded(&history, it)).collect();
@@ -178,8 +197,34 @@ impl Run<'_> {
     ) -> Result<()> {
         let Some(due) = self.unrecorded(ledger.history(), agreement) else { return Ok(()) };
         check_approved(&due)?;
+        // The file comes first: after a crash, its first use records it.
+        if agreement.client_title().is_some()
+            && !Clients::of(&self.instance.root).adopt(agreement).map_err(of_access)?
+        {
+            return Err(Error::input(
+                Code::I86,
+                "the seller has changed these terms, or taken them back",
+            ));
+        }
         policy::keep(self.instance, &due.0.hash, &[file(&agreement.text)])?;
         ledger.agree(due.0, &self.now()).map_err(|cause| ledger_error(&cause))
+    }
+
+    /// The agreement in the ledger that this one would replace, if its text was kept.
+    ///
+    /// # Errors
+    /// As [`Self::history`].
+    #[doc(hidden)]
+    pub fn agreement_before(&self, own: &Agreement) -> Result<Option<Agreement>> {
+        let history = self.history()?;
+        let before =
+            history.decisions().agreement(own.partner.as_str()).filter(|it| *it != own.digest());
+        Ok(before.and_then(|it| own.with_text(&self.kept_agreement(it)?.text)))
+    }
+
+    fn kept_agreement(&self, digest: &str) -> Option<PolicyText> {
+        let kept = policy::kept(self.instance, digest)?.pop();
+        kept.filter(|it| blake3::hash(it.text.as_bytes()).to_hex().as_str() == digest)
     }
 
     /// The entry of an agreement that is not the one in the ledger, and how many officers are still to approve it.
@@ -190,11 +235,10 @@ impl Run<'_> {
             return None;
         }
         let changes = before.map_or_else(Vec::new, |before| {
-            let is_kept =
-                |it: &PolicyText| blake3::hash(it.text.as_bytes()).to_hex().as_str() == before;
-            let kept =
-                policy::kept(self.instance, before).and_then(|mut it| it.pop()).filter(is_kept);
-            match kept.map(|it| policy::differences(&[it], &[file(&own.text)])) {
+            match self
+                .kept_agreement(before)
+                .map(|it| policy::differences(&[it], &[file(&own.text)]))
+            {
                 None => vec!["the previous agreement was not kept".to_owned()],
                 Some(none) if none.is_empty() => vec!["only comments or layout changed".to_owned()],
                 Some(changes) => changes,
@@ -208,7 +252,9 @@ impl Run<'_> {
         // One officer alone cannot turn a public authority into another kind of partner.
         let authority = own.authority || is_authority(history, &agreed.partner);
         let missing = decisions.missing_for(&Agreed { authority, ..agreed.clone() }, by_officers);
-        Some((agreed, missing))
+        // The operator did not write a client's terms, so they need an officer whatever the policy says.
+        let is_unseen = own.client_title().is_some() && !decisions.has_approval(&agreed);
+        Some((agreed, missing.max(usize::from(is_unseen))))
     }
 }
 

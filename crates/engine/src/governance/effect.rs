@@ -9,7 +9,7 @@ use serde::Serialize;
 use crate::run::Run;
 use error::Result;
 use pages::report::bound;
-use planning::policy::{self, ChangedValue};
+use planning::policy::{self, ChangedValue, EventVenue, Policy};
 
 /// How the policy of a run differs from the one in the ledger, for an officer.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
@@ -57,12 +57,32 @@ impl Run<'_> {
         let before = before.filter(|it| history.decisions().policy() == Some(it.hash.as_str()));
         Ok(before.map(|before| PolicyEffect {
             values: self.policy.changed_values(self.instance, &before.hash),
-            ..PolicyEffect::between(&before.limits, &self.policy.limits())
+            ..PolicyEffect::between(&before.limits, &self.policy.limits()).with_venues(
+                &Policy::event_venues_of(self.instance, &before.hash),
+                &self.policy.event_venues(),
+            )
         }))
     }
 }
 
 impl PolicyEffect {
+    /// The same with a change of the venues for event briefs.
+    fn with_venues(mut self, before: &[EventVenue], now: &[EventVenue]) -> Self {
+        let is_weaker = now.iter().any(|it| !before.contains(it));
+        if is_weaker || now.len() < before.len() {
+            self.is_weaker |= is_weaker;
+            self.limits.push(ChangedLimit {
+                name: "event_venues",
+                words: "venues about whose events a public authority may be briefed",
+                before: before.len().to_string(),
+                now: now.len().to_string(),
+                is_weaker,
+            });
+            self.limits.sort_by_key(|it| !it.is_weaker);
+        }
+        self
+    }
+
     fn between(before: &Limits, now: &Limits) -> Self {
         let pairs = figures(before).into_iter().zip(figures(now)).filter(|it| it.0.2 != it.1.2);
         let changed = pairs.map(|(before, (name, words, now, loss))| ChangedLimit {

@@ -10,6 +10,7 @@ use access::{Agreement, Agreements, Use};
 use error::Code;
 use ledger::Ledger;
 
+use super::event_brief::is_approved_brief;
 use super::freeze::check_open;
 use crate::run::Run;
 use error::{Error, Result};
@@ -32,7 +33,9 @@ impl Run<'_> {
         self.check_open(&partner.name)?;
         let party = match &partner.who {
             Who::Operator if wanted.question && self.policy.approval == Approval::Officers => {
-                return Err(without_login());
+                // Two officers' approval of an event brief stands in for a login.
+                let is_approved = is_approved_brief(&*self.history()?, &partner.name);
+                return if is_approved { Ok(None) } else { Err(without_login()) };
             }
             Who::Operator => return Ok(None),
             Who::Nobody => return Err(Error::policy(Code::A08, "nobody has logged in")),

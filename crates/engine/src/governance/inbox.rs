@@ -58,7 +58,7 @@ impl Run<'_> {
             outdated,
             held,
             policy: self.policy_difference()?,
-            agreements: self.recipients()?.into_iter().filter(|it| it.missing > 0).collect(),
+            agreements: self.waiting_agreements()?,
             nominations: Nominee::all(&history),
             frozen: self.frozen()?.into_steps(),
         })

@@ -42,7 +42,7 @@ impl Run<'_> {
             before: before.map(str::to_owned),
             now: policy.hash.clone(),
             changes: other.map_or_else(Vec::new, |it| policy.changes(self.instance, it)),
-            approvals_missing: approvals_missing(history.decisions(), policy),
+            approvals_missing: approvals_missing(history.decisions(), self),
         })
     }
 
@@ -60,9 +60,11 @@ impl Run<'_> {
 
 /// How many officers are still to approve a policy. Ending approvals takes two, or one could do alone what needs two.
 /// So does a first policy with caps above every preset, where there are officers or it asks for them.
+/// A new venue for event briefs takes one.
 ///
 /// The ledger asks for less, so that older ledgers still verify.
-fn approvals_missing(decisions: &Decisions, policy: &Policy) -> usize {
+fn approvals_missing(decisions: &Decisions, run: &Run<'_>) -> usize {
+    let policy = run.policy;
     let by_officers = policy.approval == Approval::Officers;
     let starts_high = decisions.policy().is_none()
         && (by_officers || !decisions.officers.is_founding())
@@ -70,7 +72,12 @@ fn approvals_missing(decisions: &Decisions, policy: &Policy) -> usize {
     if starts_high || decisions.needs_officers() && !by_officers {
         return BOTH.saturating_sub(decisions.approvals_of_policy(&policy.hash));
     }
-    decisions.missing(&policy.hash, &policy.limits())
+    let adds_venue = decisions.policy().filter(|it| *it != policy.hash).is_some_and(|before| {
+        let listed = Policy::event_venues_of(run.instance, before);
+        policy.event_venues().iter().any(|it| !listed.contains(it))
+    });
+    let is_unseen = adds_venue && decisions.approvals_of_policy(&policy.hash) == 0;
+    decisions.missing(&policy.hash, &policy.limits()).max(usize::from(is_unseen))
 }
 
 /// Who runs this program, as the ledger has it.
@@ -89,7 +96,7 @@ pub(crate) fn due(run: &Run<'_>, history: &History) -> Result<Option<Rules>> {
         return Ok(None);
     }
     let limits = policy.limits();
-    let missing = approvals_missing(decisions, policy);
+    let missing = approvals_missing(decisions, run);
     let is_newest = Policy::read(run.instance).is_ok_and(|it| it.hash == policy.hash);
     match (is_newest, missing) {
         (false, 0) => Ok(None),

@@ -89,6 +89,7 @@ pub(super) fn of(
         ("sources", sources(&Vault::open(instance)?)),
         ("recipients", recipients(all)),
     ]);
+    slots.extend([("briefs", briefs(policy, history))]);
     slots.extend(report(&transparency(instance, policy, history, quarter)?));
     Ok(slots)
 }
@@ -114,6 +115,26 @@ fn stays(days: u16, are_kept: bool) -> String {
         "We also store where each phone stayed or passed, by mast and to 5 minutes, for {days} days after the end of the \
          month. From that we infer trips, and where people sleep and work. For a phone abroad we store the country instead."
     )
+}
+
+/// What public authorities may be told about events, and all that they ever were.
+fn briefs(policy: &Policy, history: &History) -> String {
+    let venues: Vec<String> = policy.event_venues().into_iter().map(|it| it.name).collect();
+    let mut text = if venues.is_empty() {
+        "Our policy allows public authorities no figures about single events.".to_owned()
+    } else {
+        format!(
+            "Two officers may give a public authority the attendance, build-up and home authorities of a past event at: {}.",
+            venues.join("; ")
+        )
+    };
+    for it in crate::run::public_briefs(history) {
+        text += &format!(
+            " The brief of {} at {} was released on {}.",
+            it.day, it.venue, it.released_on
+        );
+    }
+    text
 }
 
 /// The slots of the transparency report.

@@ -2,6 +2,7 @@
 
 use rust_xlsxwriter::{Format, FormatAlign, Url, Worksheet, XlsxError};
 
+use super::brand::{self, Brand};
 use super::sheet::{self, Place, print};
 use super::text::{LINE, text};
 use crate::tables::Tables;
@@ -19,15 +20,11 @@ pub(super) fn cover(
     sheet: &mut Worksheet,
     tables: &Tables,
     places: &[Place<'_>],
+    brand: Option<&Brand>,
 ) -> Result<(), XlsxError> {
     let facts = tables.facts();
     let (head, wrap) = (wrapped().set_bold(), wrapped());
-    print(sheet, true);
-    sheet.set_name("Cover")?;
-    sheet.set_column_width(0, HEAD_WIDTH)?.set_column_width(1, TEXT_WIDTH)?;
-    let title = Format::new().set_bold().set_font_size(16);
-    sheet.write_string_with_format(0, 0, text(&facts.title), &title)?;
-    let lines = [
+    let mut lines = vec![
         ("Description", facts.description.clone()),
         ("Disclosure control", words::safe(facts)),
         ("Shorthand", words::hidden()),
@@ -38,13 +35,15 @@ pub(super) fn cover(
         ("Release", facts.id.clone()),
         ("Licence", facts.licence.name.clone()),
     ];
-    let mut row = 1;
-    for (about, says) in &lines {
-        sheet.write_string_with_format(row, 0, *about, &head)?;
-        sheet.write_string_with_format(row, 1, text(says), &wrap)?;
-        sheet.set_row_height(row, height(about, says))?;
-        row += 1;
+    if brand.is_some() {
+        let year = tables.created().strftime("%Y");
+        let citation = format!(
+            "{} ({year}). {} [data set]. Release {}.",
+            facts.publisher, facts.title, facts.id
+        );
+        lines.insert(0, ("Cite as", citation));
     }
+    let mut row = introduction(sheet, brand, &facts.title, &lines)?;
     sheet.write_string_with_format(row, 0, "Licence text", &head)?;
     if facts.licence.url.len() <= URL_LETTERS {
         sheet.write_url(row, 1, facts.licence.url.as_str())?;
@@ -65,6 +64,32 @@ pub(super) fn cover(
         }
     }
     Ok(())
+}
+
+/// The top of a cover: brand, title, and headings with their texts. Returns the first free row.
+pub(super) fn introduction(
+    sheet: &mut Worksheet,
+    brand: Option<&Brand>,
+    title: &str,
+    lines: &[(impl AsRef<str>, String)],
+) -> Result<u32, XlsxError> {
+    print(sheet, true);
+    sheet.set_name("Cover")?;
+    sheet.set_column_width(0, HEAD_WIDTH)?.set_column_width(1, TEXT_WIDTH)?;
+    let mut row = brand::write(sheet, brand)?;
+    sheet.write_string_with_format(
+        row,
+        0,
+        text(title),
+        &Format::new().set_bold().set_font_size(16),
+    )?;
+    for (about, says) in lines {
+        row += 1;
+        sheet.write_string_with_format(row, 0, about.as_ref(), &wrapped().set_bold())?;
+        sheet.write_string_with_format(row, 1, text(says), &wrapped())?;
+        sheet.set_row_height(row, height(about.as_ref(), says))?;
+    }
+    Ok(row + 1)
 }
 
 /// Definitions, one a row.
@@ -112,6 +137,6 @@ fn wrapped() -> Format {
     Format::new().set_text_wrap().set_align(FormatAlign::Top)
 }
 
-fn link(sheet: &str, says: &str) -> Url {
+pub(super) fn link(sheet: &str, says: &str) -> Url {
     Url::new(format!("internal:'{sheet}'!A1")).set_text(says)
 }

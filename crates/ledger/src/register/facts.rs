@@ -9,6 +9,7 @@ use register::{Cost, Fact, Leaf};
 
 use super::json;
 use crate::entry::{Change, Charge, ChargeId, Done, Entry, Publication, Record, Rules, Step};
+use crate::event_brief::BriefName;
 
 /// What the entries so far have made public about products.
 #[derive(Default)]
@@ -93,6 +94,7 @@ fn approved(step: &Step) -> Option<&str> {
     let words: Vec<&str> = step.of.split([' ', '-']).collect();
     match words.as_slice() {
         _ if step.done != Done::Approved => None,
+        _ if BriefName::parse(&step.of).is_some() => Some(&step.of),
         [kind @ ("policy" | "agreement"), ..] => Some(kind),
         ["question", ..] => None,
         // A product, a year, a month, and a charge or the start of a plan's digest.

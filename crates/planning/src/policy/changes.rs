@@ -9,6 +9,7 @@ use ledger::Limits;
 use serde::{Deserialize, Serialize};
 
 use super::Policy;
+use super::event_venue::EventVenue;
 use error::{Error, Result};
 use vault::instance::{Instance, private_folder, write_new};
 
@@ -80,6 +81,21 @@ impl Policy {
         }
     }
 
+    /// The venues about whose events a public authority may be briefed; none by default.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn event_venues(&self) -> Vec<EventVenue> {
+        event_venues(&self.files)
+    }
+
+    /// Those of the policy with the digest `before`; none if that was not kept.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn event_venues_of(instance: &Instance, before: &str) -> Vec<EventVenue> {
+        let kept = kept(instance, before).filter(|it| digest(it) == before);
+        event_venues(&kept.unwrap_or_default())
+    }
+
     /// Keeps the files as they are, so that a later policy can be compared with this one.
     ///
     /// # Errors
@@ -105,6 +121,15 @@ impl Policy {
             None => vec![format!("the previous policy, {}, was not kept", short(before))],
         }
     }
+}
+
+fn event_venues(files: &[PolicyText]) -> Vec<EventVenue> {
+    #[derive(Deserialize)]
+    struct Listing {
+        event_venues: Vec<EventVenue>,
+    }
+    let listing = files.first().and_then(|main| toml::from_str::<Listing>(&main.text).ok());
+    listing.map(|it| it.event_venues).unwrap_or_default()
 }
 
 /// The subfolder of the policy folder that keeps earlier policies and agreements.

@@ -20,6 +20,7 @@ use super::allot::allot;
 use super::calendar::{Every, MONTHS, Schedule};
 use super::changes::{Approval, EvidenceRule};
 use super::clip::Weighing;
+use super::event_venue::EventVenue;
 use super::exact::{exact, exact_if_any};
 use super::{Importance, MarketShares, ProductPolicy};
 use crate::plan::{BiasAtMost, Family, Marginal, Quality, Remainder, Sum, coarse_totals, untied};
@@ -68,6 +69,8 @@ pub(super) struct PolicyFile {
     pub questions: QuestionPolicy,
     #[serde(default)]
     pub importance: BTreeMap<String, Importance>,
+    #[serde(default)]
+    pub event_venues: Vec<EventVenue>,
     pub products: BTreeMap<String, String>,
 }
 

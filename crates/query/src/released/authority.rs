@@ -18,7 +18,7 @@ const AREA_KM2_MIN: f64 = 10.0;
 
 /// The limit of public authorities in one release.
 #[derive(Clone, Debug)]
-pub(super) struct AuthorityLimit {
+pub(crate) struct AuthorityLimit {
     /// The codes of the places that are barred, in levels that are not barred whole.
     barred: BTreeMap<Level, BTreeSet<String>>,
     /// Whether all covered places together are small, and so a total is the figure of a small place too.

@@ -3,7 +3,7 @@
 use std::fmt::Write;
 use std::path::Path;
 
-use access::Agreements;
+use access::Clients;
 use clap::Subcommand;
 use engine::run::{Checked, Proposal, agreements, of_access};
 use error::{Code, Error, Result};
@@ -37,7 +37,7 @@ impl Agreement {
         let instance = Instance::open(folder)?;
         let policy = Policy::read(&instance)?;
         if let Self::Approve { partner, deciding } = self {
-            let own = Agreements::of(&instance.root).get(&partner).map_err(of_access)?;
+            let own = Clients::of(&instance.root).to_approve(&partner).map_err(of_access)?;
             return deciding.approve((&instance, &policy), Proposal::Agreement(&own), output);
         }
         if let Self::List = self {

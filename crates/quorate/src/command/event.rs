@@ -1,36 +1,22 @@
 //! `quorate event`: the crowd at a venue in some hours, beyond the people of an ordinary day.
-//!
-//! It asks ordinary questions, which pass the gate and are charged like any others, and computes the rest from their answers.
-
-mod questions;
-mod report;
 
 use std::collections::BTreeSet;
 use std::ops::Range;
 use std::path::Path;
 
-use access::Trail;
 use clap::{ArgGroup, Args};
-use engine::run::{Partner, Program, Run};
+use engine::run::{Partner, Run};
 use error::{Code, Error, Result};
-use jiff::ToSpan;
 use jiff::civil::Date;
 use planning::policy::{Policy, Within};
-use publication::{Period, View};
-use query::{Database, QuerySession, SnapshotCache};
-use reference::{Atlas, Level, Point};
-use vault::Vault;
+use query::event::{EventRequest, districts_around};
+use reference::Level;
 use vault::instance::Instance;
 
-use crate::command::{PROGRAM, code_hash, waiting};
+use crate::command::decide::with_run;
 use crate::output::Output;
-use questions::EventQuestions;
-use report::EventReport;
 
-/// 2 km: the masts that serve a crowd stand within this distance of it.
-const REACH_M: f64 = 2_000.0;
-
-/// Estimate the attendance of an event, with its build-up, origins and ages.
+/// Estimate the attendance of an event, with its build-up, origins, ages and genders.
 #[derive(Args)]
 #[command(group(ArgGroup::new("venue").required(true).args(["at", "districts"])))]
 pub struct Event {
@@ -61,36 +47,16 @@ impl Event {
     pub fn run(self, folder: &Path, output: &Output) -> Result<()> {
         let instance = Instance::open(folder)?;
         let policy = Policy::read(&instance)?;
-        let districts = self.venue(&policy)?;
-        let ordinary_day = self.ordinary_day.unwrap_or_else(|| self.day.saturating_sub(7.days()));
-        check_days(&instance, self.day, ordinary_day)?;
-        let code_hash = code_hash()?;
-        let run = Run {
-            waiting: &waiting,
-            pace: &server::pace,
-            ..Run::new(&instance, &policy, Program { name: PROGRAM, digest: &code_hash })?
-        };
-        let database = (Database::Protected, Some(Period::of(ordinary_day)));
-        let mut questions = EventQuestions {
-            session: QuerySession::open(
-                &run,
-                &SnapshotCache::default(),
-                database,
-                Partner::operator(),
-            )?,
-            trail: Trail::of(&instance.root),
-            policy: &policy,
-            districts,
-            day: self.day,
-            ordinary_day,
-            hours: self.hours,
-            within: self.within,
-            is_weighted: self.weighted,
-            charged: privacy::Budget::ZERO,
-        };
-        let report = EventReport::ask(&mut questions);
-        Output::note(&format!("rho {} was charged", questions.charged.rho));
-        let report = report?;
+        let mut event = EventRequest::new(self.venue(&policy)?, self.day, self.hours);
+        event.ordinary_day = self.ordinary_day.unwrap_or(event.ordinary_day);
+        (event.within, event.is_weighted) = (self.within, self.weighted);
+        let report = with_run(&instance, &policy, |run| {
+            event.ask(&Run { pace: &server::pace, ..run }, &Partner::operator(), None)
+        })?;
+        for note in &report.left_out {
+            Output::note(note);
+        }
+        Output::note(&format!("rho {} was charged", report.charged.rho));
         output.result(&report, || report.text())
     }
 
@@ -107,44 +73,8 @@ impl Event {
                 }
             };
         };
-        let venue = Point::new(lat, lon);
-        let around = Atlas::new(land).position(lat, lon).and_then(|at| land.sectors.get(at));
-        let near = land
-            .sectors
-            .iter()
-            .filter(|it| Point::new(it.lat, it.lon).distance_m(venue) <= REACH_M);
-        let districts: BTreeSet<String> = near
-            .chain(around)
-            .map(|sector| land.districts[usize::from(sector.district)].code.clone())
-            .collect();
-        if districts.is_empty() {
-            return Err(Error::input(Code::I90, format!("{lat},{lon} lies outside the geography"))
-                .remedy("give the latitude first, or name --districts"));
-        }
-        Ok(districts)
+        districts_around(land, lat, lon)
     }
-}
-
-/// Refuses days that cannot be compared, before anything is charged.
-fn check_days(instance: &Instance, day: Date, ordinary_day: Date) -> Result<()> {
-    if day == ordinary_day {
-        return Err(Error::input(Code::I52, "the ordinary day is the day of the event")
-            .remedy("name a day without an event"));
-    }
-    let vault = Vault::open(instance)?;
-    for (date, remedy) in [
-        (day, "load it first"),
-        (ordinary_day, "name a loaded day without an event: --ordinary-day"),
-    ] {
-        let period = Period::of(date);
-        if !(vault.periods()?.contains(&period)
-            && vault.snapshot(period)?.days(View::Presence).contains(&date))
-        {
-            return Err(Error::input(Code::I53, format!("the events of {date} are not loaded"))
-                .remedy(remedy));
-        }
-    }
-    Ok(())
 }
 
 fn position(text: &str) -> Result<(f64, f64), &'static str> {

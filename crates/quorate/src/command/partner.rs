@@ -55,6 +55,9 @@ pub struct Add {
     /// Allow charged questions with this share of each month's reserve, e.g. 0.25; the first user is then an analyst.
     #[arg(long, value_name = "SHARE")]
     questions: Option<String>,
+    /// Let it add clients in the portal, within its own agreement; an officer approves each.
+    #[arg(long)]
+    adds_clients: bool,
     /// The name of the first user; by default, that of the partner.
     #[arg(long, value_name = "NAME")]
     user: Option<String>,
@@ -113,7 +116,9 @@ impl Partner {
 impl Add {
     fn run(self, instance: &Instance, output: &Output) -> Result<()> {
         let policy = Policy::read(instance)?;
-        let agreement = self.draft(instance, &policy)?.agreement(&self.name).map_err(of_access)?;
+        let written =
+            if self.adds_clients { Draft::agreement_of_reseller } else { Draft::agreement };
+        let agreement = written(&self.draft(instance, &policy)?, &self.name).map_err(of_access)?;
         let (outlook, missing) = with_run(instance, &policy, |run| {
             Ok((query::outlook(&run, &agreement)?, run.approvals_missing(&agreement)?))
         })?;

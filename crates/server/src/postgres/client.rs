@@ -101,12 +101,14 @@ pub async fn described(
 /// # Errors
 /// The refusal or failure of the statement.
 pub async fn read(service: &'static Service, asker: &Asker, sql: String) -> Result<Answer, Wrong> {
+    // The relay counts what PostgreSQL answers.
+    let count = |_: &Answer| service.count_use(&asker.user, access::UseKind::Statement);
     if service.postmasters.is_none() || !is_answered_there(asker, &sql) {
-        return Ok(service.read(asker, asker, sql).await?);
+        return Ok(service.read(asker, asker, sql).await.inspect(count)?);
     }
     let reader = service.reader(asker);
     let Some(mut session) = Session::begin(service, asker).await? else {
-        let mut answer = service.read(asker, asker, sql).await?;
+        let mut answer = service.read(asker, asker, sql).await.inspect(count)?;
         answer.notices.push(CROWDED.to_owned());
         return Ok(answer);
     };

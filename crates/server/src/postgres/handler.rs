@@ -173,8 +173,9 @@ impl Handler {
     {
         let sql = written_into(sql, &values.0).map_err(|cause| wrong::of_ours(&cause))?;
         let reading = async {
-            let told = self.service.read(&session.asker(), session, sql).await;
-            told.map_err(|cause| wrong::of_ours(&cause))
+            let asker = session.asker();
+            let told = self.service.read(&asker, session, sql).await;
+            told.inspect(|_| self.service.count_use(&asker.user, access::UseKind::Statement)).map_err(|cause| wrong::of_ours(&cause))
         };
         let told = match session.statement_timeout() {
             None => reading.await?,

@@ -3,7 +3,7 @@
 //! Each function checks the account as it is now, passes the engine's gate, and runs in one of the caller's turns, so a
 //! page can do nothing that another protocol would refuse. Source: governance §1; interfaces §8.
 
-use access::{Act, Agreement, User};
+use access::{Act, Agreement, ClientUse, UseKind, User};
 use axum::body::{Body, Bytes};
 use engine::run::{Partner, Run, of_access};
 use error::{Code, Error, Result};
@@ -84,6 +84,21 @@ impl Service {
     #[must_use]
     pub fn agreement(&self, user: &User) -> Option<Agreement> {
         self.agreements.get(user.partner.as_ref()?.as_str()).ok()
+    }
+
+    /// Counts a use for the seller's bill, if the user is a reseller's client. A count that fails stops no answer.
+    #[doc(hidden)]
+    pub fn count_use(&self, user: &User, kind: UseKind) {
+        // Every client has a dot in its name, so that no file is read for most others.
+        let Some(partner) = user.partner.as_ref().filter(|it| it.as_str().contains('.')) else {
+            return;
+        };
+        if self.agreement(user).is_some_and(|it| it.client_title().is_some())
+            && let Err(cause) =
+                ClientUse::of(&self.run.instance.root, partner).count(kind, self.today())
+        {
+            tracing::error!(code = cause.code.as_str(), "a client's use cannot be counted");
+        }
     }
 
     /// Does work in the caller's query session.

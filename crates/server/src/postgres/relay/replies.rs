@@ -32,6 +32,9 @@ impl Relay {
                     self.hears_own(own, &said);
                     continue;
                 }
+                if kind == b'C' {
+                    self.service.count_use(&self.asker.user, access::UseKind::Statement);
+                }
                 let notices = std::mem::take(&mut self.asked().notices);
                 in_time(client.write_all(&notices)).await?;
                 match kind {

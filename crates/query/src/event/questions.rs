@@ -1,0 +1,205 @@
+//! The questions about an event, all of the view `presence`: who was seen at the venue, and who anywhere.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use access::{Happened, Trail};
+use engine::run::{Partner, Run, of_access};
+use error::Result;
+use jiff::civil::Date;
+use planning::policy::{Policy, Within};
+use privacy::Budget;
+use publication::{Period, Ratio};
+use serde_json::Value;
+
+use super::request::EventRequest;
+use crate::catalog::Database;
+use crate::planner::Decision;
+use crate::session::QuerySession;
+use crate::snapshot_cache::SnapshotCache;
+
+/// The published people of each group, by its label; a total has the empty label.
+pub type Groups = BTreeMap<String, Ratio>;
+
+/// What questions group by. Age has three bands, since a crowd seldom fills all seven.
+pub const HOURS: &str = "p.hour";
+pub const HOMES: &str = "s.lad";
+pub const GENDERS: &str = "s.gender";
+pub const AGES: &str = "CASE WHEN s.age_band IN ('18-24', '25-34') THEN '18-34' WHEN s.age_band IN ('35-44', '45-54') THEN '35-54' \
+    WHEN s.age_band IN ('55-64', '65-74', '75+') THEN '55+' END";
+
+/// A group is published from the floor and about four times the accuracy.
+const THRESHOLD_ACCURACIES: u32 = 4;
+
+/// An event, and the session in which it is asked about.
+pub struct EventQuestions<'run> {
+    pub request: &'run EventRequest,
+    pub policy: &'run Policy,
+    session: QuerySession<'run>,
+    trail: Trail,
+    /// Whom the trail names for each charge.
+    pub user: Option<&'run str>,
+    /// What all questions have cost so far.
+    pub charged: Budget,
+    /// The ids of their answers.
+    pub answers: BTreeSet<String>,
+}
+
+impl<'run> EventQuestions<'run> {
+    pub fn open(
+        request: &'run EventRequest,
+        run: &'run Run<'run>,
+        partner: &Partner,
+    ) -> Result<Self> {
+        request.check(run.instance)?;
+        let database = (Database::Protected, Some(Period::of(request.ordinary_day)));
+        Ok(Self {
+            request,
+            policy: run.policy,
+            session: QuerySession::open(run, &SnapshotCache::default(), database, partner.clone())?,
+            trail: Trail::of(&run.instance.root),
+            user: None,
+            charged: Budget::ZERO,
+            answers: BTreeSet::new(),
+        })
+    }
+
+    /// What is still to pay if every question is asked. A large network is counted more coarsely, and costs less.
+    ///
+    /// A question that the attendance needs is refused here, before any other is charged.
+    pub fn cost_at_most(&mut self) -> Result<Budget> {
+        let event = self.request;
+        let (hours, around) = (event.each_hour(), event.hours_around());
+        let mut needed = vec![self.decide(None, &self.anywhere(&[]), event.coarser())?];
+        let mut details = vec![(HOURS, self.anywhere(&around))];
+        for by in [None, Some(HOURS)] {
+            needed.push(self.decide(by, &self.anywhere(&hours), event.within)?);
+        }
+        for day in [event.day, event.ordinary_day] {
+            for by in [None, Some(HOURS)] {
+                needed.push(self.decide(by, &self.at_venue(day, &hours), event.within)?);
+            }
+            let profile = [AGES, GENDERS].into_iter().filter(|_| event.has_profile);
+            details.extend(profile.chain([HOMES]).map(|by| (by, self.at_venue(day, &hours))));
+            details.push((HOURS, self.at_venue(day, &around)));
+        }
+        needed.extend(details.iter().filter_map(|(by, conditions)| {
+            self.decide(Some(by), conditions, event.coarser()).ok()
+        }));
+        needed
+            .iter()
+            .try_fold(Budget::ZERO, |sum, it| Ok(sum.saturating_add(self.session.cost(it)?.due)))
+    }
+
+    /// How many more people were seen at the venue than on the ordinary day, in each group that the day of the event publishes.
+    pub fn excess(&mut self, by: Option<&str>, hours: &[u8], within: Within) -> Result<Groups> {
+        let mut groups = self.people(by, &self.at_venue(self.request.day, hours), within)?;
+        if groups.is_empty() {
+            return Ok(groups);
+        }
+        let ordinary = self.people(by, &self.at_venue(self.request.ordinary_day, hours), within)?;
+        let threshold = f64::from(self.policy.floor.people())
+            + f64::from(THRESHOLD_ACCURACIES * within.people());
+        let hidden = Ratio { value: threshold / 2.0, lo: 0.0, hi: threshold };
+        for (label, people) in &mut groups {
+            let usual = ordinary.get(label).unwrap_or(&hidden);
+            *people =
+                Ratio::sum([*people, Ratio { value: -usual.value, lo: -usual.hi, hi: -usual.lo }]);
+        }
+        Ok(groups)
+    }
+
+    /// Who was seen anywhere in these hours of the ordinary day; without hours, in its whole month.
+    pub fn network(&mut self, by: Option<&str>, hours: &[u8], within: Within) -> Result<Groups> {
+        self.people(by, &self.anywhere(hours), within)
+    }
+
+    /// The adults for whom a customer at the event stands, or 1 without weights. One answer is read twice, and paid once.
+    pub fn weight(&mut self) -> Result<Option<f64>> {
+        let event = self.request;
+        if !event.is_weighted {
+            return Ok(Some(1.0));
+        }
+        let conditions = self.at_venue(event.day, &event.each_hour());
+        self.session.weighted = true;
+        let adults = self.people(None, &conditions, event.within)?.remove("");
+        self.session.weighted = false;
+        let customers = self.people(None, &conditions, event.within)?.remove("");
+        Ok(adults.zip(customers).map(|(adults, customers)| adults.value / customers.value))
+    }
+
+    fn at_venue(&self, day: Date, hours: &[u8]) -> Vec<String> {
+        vec![during(day, hours), format!("p.district IN ({})", literals(&self.request.districts))]
+    }
+
+    fn anywhere(&self, hours: &[u8]) -> Vec<String> {
+        // People from beyond the coverage are mostly elsewhere, and would pass for silent.
+        let coverage = &self.policy.coverage;
+        let homes = (!coverage.is_empty()).then(|| format!("s.area IN ({})", literals(coverage)));
+        let time = (!hours.is_empty()).then(|| during(self.request.ordinary_day, hours));
+        homes.into_iter().chain(time).collect()
+    }
+
+    fn decide(
+        &mut self,
+        by: Option<&str>,
+        conditions: &[String],
+        within: Within,
+    ) -> Result<Decision> {
+        let (label, grouping) =
+            by.map(|column| (format!("{column} AS label,"), "GROUP BY 1")).unwrap_or_default();
+        let filter = if conditions.is_empty() {
+            String::new()
+        } else {
+            format!("WHERE {}", conditions.join(" AND "))
+        };
+        self.session.planner.within = Some(within);
+        self.session.decide(&format!(
+            "SELECT {label} COUNT(DISTINCT subscriber_id) AS people FROM presence p JOIN subscriber s USING (subscriber_id) {filter} {grouping}"
+        ))
+    }
+
+    fn people(
+        &mut self,
+        by: Option<&str>,
+        conditions: &[String],
+        within: Within,
+    ) -> Result<Groups> {
+        let decision = self.decide(by, conditions, within)?;
+        let answer = self.session.answer(&decision)?;
+        for paid in &answer.paid {
+            self.answers.insert(paid.id.clone());
+            self.charged = self.charged.saturating_add(paid.charged);
+            if paid.charged != Budget::ZERO {
+                self.trail
+                    .note(Happened::Charged, self.user, None, Some(&paid.id))
+                    .map_err(of_access)?;
+            }
+        }
+        let group = |row: &Value| {
+            let label = match &row["label"] {
+                Value::Null if by.is_some() => return None,
+                Value::Number(hour) => clock(hour.as_u64()?),
+                text => text.as_str().unwrap_or_default().to_owned(),
+            };
+            let [value, lo, hi] =
+                ["people", "people_lo", "people_hi"].map(|column| row[column].as_f64());
+            Some((label, Ratio { value: value?, lo: lo?, hi: hi? }))
+        };
+        Ok(answer.to_json()?.as_array().into_iter().flatten().filter_map(group).collect())
+    }
+}
+
+/// The label of an hour.
+pub fn clock(hour: impl Into<u64>) -> String {
+    format!("{:02}:00", hour.into())
+}
+
+fn during(day: Date, hours: &[u8]) -> String {
+    let hours: Vec<String> = hours.iter().map(u8::to_string).collect();
+    format!("p.day = DATE '{day}' AND p.hour IN ({})", hours.join(", "))
+}
+
+fn literals<'code>(codes: impl IntoIterator<Item = &'code String>) -> String {
+    let quoted = codes.into_iter().map(|code| format!("'{}'", code.replace('\'', "''")));
+    quoted.collect::<Vec<_>>().join(", ")
+}

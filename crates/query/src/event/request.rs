@@ -1,0 +1,146 @@
+//! Which event is asked about: its districts, days and hours. All of it is checked before anything is charged.
+
+use std::collections::BTreeSet;
+use std::ops::Range;
+
+use error::{Code, Error, Result};
+use jiff::ToSpan;
+use jiff::civil::{Date, Weekday};
+use planning::policy::Within;
+use publication::View;
+use reference::{Atlas, Geography, Point};
+use vault::Vault;
+use vault::instance::Instance;
+
+/// 2 km: the masts that serve a crowd stand within this distance of it.
+const REACH_M: f64 = 2_000.0;
+
+/// The build-up begins so many hours before the event, and ends so many after it.
+const HOURS_BEFORE: u8 = 3;
+const HOURS_AFTER: u8 = 2;
+
+/// An event.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct EventRequest {
+    /// The codes of the districts whose masts serve the venue.
+    pub districts: BTreeSet<String>,
+    /// Its day.
+    pub day: Date,
+    /// The local hours throughout which the crowd is there.
+    pub hours: Range<u8>,
+    /// A like day without an event.
+    pub ordinary_day: Date,
+    /// The accuracy of the main counts, in customers.
+    pub within: Within,
+    /// Whether figures are of all adults, and not of customers.
+    pub is_weighted: bool,
+    /// Whether ages and genders are asked for.
+    pub has_profile: bool,
+}
+
+impl EventRequest {
+    /// Everything about its customers, within 100, against the same weekday a week before.
+    #[must_use]
+    pub fn new(districts: BTreeSet<String>, day: Date, hours: Range<u8>) -> Self {
+        let (ordinary_day, within) = (day.saturating_sub(7.days()), coarser(Within::SURE));
+        Self { districts, day, hours, ordinary_day, within, is_weighted: false, has_profile: true }
+    }
+
+    pub(super) fn each_hour(&self) -> Vec<u8> {
+        self.hours.clone().collect()
+    }
+
+    /// The hours of the same day in which the crowd comes and goes.
+    pub(super) fn hours_around(&self) -> Vec<u8> {
+        let Range { start, end } = self.hours;
+        (start.saturating_sub(HOURS_BEFORE)..start)
+            .chain(end..(end + HOURS_AFTER).min(24))
+            .collect()
+    }
+
+    /// The accuracy of everything but the attendance, at a quarter of the price or less.
+    pub(super) fn coarser(&self) -> Within {
+        coarser(self.within)
+    }
+
+    /// Refuses hours and days that cannot be compared.
+    pub(super) fn check(&self, instance: &Instance) -> Result<()> {
+        if self.hours.len() < 2 || self.hours.end > 24 {
+            return Err(Error::input(
+                Code::I52,
+                "an event needs two or more whole hours of one day",
+            )
+            .remedy("name the hours throughout which the crowd was there, e.g. from 19 to 22"));
+        }
+        if self.day == self.ordinary_day {
+            return Err(Error::input(Code::I52, "the ordinary day is the day of the event")
+                .remedy("name a day without an event"));
+        }
+        let loaded = loaded_days(instance)?;
+        for (day, remedy) in [
+            (self.day, "ask again once that day is loaded"),
+            (
+                self.ordinary_day,
+                "name a loaded day without an event as the ordinary day (--ordinary-day)",
+            ),
+        ] {
+            if !loaded.contains(&day) {
+                return Err(Error::input(Code::I53, format!("the events of {day} are not loaded"))
+                    .remedy(remedy));
+            }
+        }
+        Ok(())
+    }
+}
+
+fn coarser(within: Within) -> Within {
+    Within::all().find(|step| *step > within).unwrap_or(within)
+}
+
+/// The codes of the districts whose masts serve a position.
+///
+/// # Errors
+/// `I90` when it lies outside the geography.
+pub fn districts_around(land: &Geography, lat: f64, lon: f64) -> Result<BTreeSet<String>> {
+    let venue = Point::new(lat, lon);
+    let around = Atlas::new(land).position(lat, lon).and_then(|at| land.sectors.get(at));
+    let near =
+        land.sectors.iter().filter(|it| Point::new(it.lat, it.lon).distance_m(venue) <= REACH_M);
+    let districts: BTreeSet<String> = near
+        .chain(around)
+        .map(|sector| land.districts[usize::from(sector.district)].code.clone())
+        .collect();
+    if districts.is_empty() {
+        return Err(Error::input(Code::I90, format!("{lat},{lon} lies outside the geography"))
+            .remedy("correct the venue's position; the latitude comes first"));
+    }
+    Ok(districts)
+}
+
+/// The days whose events are loaded.
+///
+/// # Errors
+/// A fault when the vault cannot be read.
+pub fn loaded_days(instance: &Instance) -> Result<BTreeSet<Date>> {
+    let (vault, mut days) = (Vault::open(instance)?, BTreeSet::new());
+    for period in vault.periods()? {
+        days.extend(vault.snapshot(period)?.days(View::Presence));
+    }
+    Ok(days)
+}
+
+/// The loaded day that is most like `day`: the same weekday, or else the same kind of day; an earlier one; the nearest.
+#[must_use]
+pub fn like_day(loaded: &BTreeSet<Date>, day: Date) -> Option<Date> {
+    let is_weekend = |it: Date| matches!(it.weekday(), Weekday::Saturday | Weekday::Sunday);
+    loaded.iter().copied().filter(|it| *it != day).min_by_key(|&other| {
+        let is_other_kind = is_weekend(other) != is_weekend(day);
+        (
+            other.weekday() != day.weekday(),
+            is_other_kind,
+            other > day,
+            other.duration_since(day).abs(),
+        )
+    })
+}
