@@ -6,6 +6,7 @@
 mod panel;
 mod shelf;
 mod trend;
+mod workbook;
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -35,6 +36,7 @@ pub struct Brief {
 enum Made {
     Page(Page),
     File(String, Vec<u8>),
+    Workbook(Vec<u8>),
 }
 
 /// The page that `make` describes, or the table of one of its panels.
@@ -48,8 +50,15 @@ pub async fn answer(
     let made = source::reading(visit, move |visit, source| {
         let shelf = Shelf::new(visit, source);
         let Some(brief) = make(&shelf)? else { return Ok(None) };
+        if !visit.field("workbook").is_empty() {
+            let (charts, releases) = (brief.all().collect::<Vec<_>>(), brief.releases(source));
+            let file = workbook::write(visit, source, &charts, &releases, &brief.notes(&releases))?;
+            return Ok(Some(Made::Workbook(file)));
+        }
         if visit.field("csv").is_empty() {
-            return Ok(Some(Made::Page(brief.page(&shelf))));
+            let mut page = brief.page(&shelf);
+            page.values["has_workbook"] = true.into();
+            return Ok(Some(Made::Page(page)));
         }
         let Some(panel) = brief.all().find(|it| it.id == visit.field("csv")) else {
             return Ok(None);
@@ -61,6 +70,11 @@ pub async fn answer(
     });
     Ok(match made.await?.ok_or_else(Refusal::not_found)? {
         Made::Page(page) => page.into_response(),
+        Made::Workbook(file) => attachment(
+            "brief.xlsx",
+            formats::Kind::Xlsx.media_type(),
+            visit.portal.service.delivered(&visit.reader()?, file)?,
+        ),
         Made::File(name, file) => {
             attachment(&name, CSV, visit.portal.service.delivered(&visit.reader()?, file)?)
         }
@@ -77,14 +91,20 @@ impl Brief {
         self.figures.iter().chain(&self.panels)
     }
 
-    pub fn page(self, shelf: &Shelf<'_>) -> Page {
-        let (visit, source) = (shelf.visit, shelf.source);
+    /// The releases behind its numbers, that of the answer first.
+    fn releases<'all>(&self, source: &'all source::Source) -> Vec<&'all Manifest> {
         let mut releases: Vec<&Manifest> = Vec::new();
         for origin in self.all().flat_map(Panel::origins) {
             let mut all = source.products.iter().flat_map(|it| &it.manifests);
             let is_new = releases.iter().all(|it| it.id != origin.id);
             releases.extend(all.find(|it| it.id == origin.id).filter(|_| is_new));
         }
+        releases
+    }
+
+    pub fn page(self, shelf: &Shelf<'_>) -> Page {
+        let (visit, source) = (shelf.visit, shelf.source);
+        let releases = self.releases(source);
         let first = self.all().flat_map(Panel::origins).next();
         let month = first.map(|it| it.month.as_str());
         // What happened to the months from that of the answer up to the one that was asked for.
@@ -105,6 +125,7 @@ impl Brief {
             "whom": first.and_then(|it| it.whom), "notes": self.notes(&releases),
             "sources": sources.collect::<Vec<_>>(), "notices": notices.collect::<Vec<_>>(),
             "release": releases.first().map(|it| shown::release(visit, &source.partner, it)),
+            "citations": releases.iter().map(|it| workbook::citation(visit, it)).collect::<Vec<_>>(),
             "is_authority": source.partner.authority.is_some(),
             "csv": format!("{}{}csv=", visit.address, if visit.address.contains('?') { '&' } else { '?' }),
         });

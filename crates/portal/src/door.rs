@@ -1,4 +1,4 @@
-//! The demo's door: a first page that lets anybody in as a buyer, an analyst, an officer or an authority.
+//! The demo's door: a first page that lets anybody in in each of the roles.
 //!
 //! Guarantee: it opens only (1) in a portal that was started with a [`Demo`], which no setting or flag of `serve` gives;
 //! (2) while the data folder is marked as simulated, and holds no file but those of the simulation; (3) for a browser on
@@ -26,6 +26,9 @@ use crate::page::{Answer, Page, Refusal};
 use crate::sign_in;
 use crate::visit::{Visit, Visiting};
 
+/// The first SIM of every simulation. It is of the test network 001-01, and so nobody's.
+const FIRST_SIM: &str = "001010000000000";
+
 /// What the demo's first page shows, and what opens its door.
 #[derive(Clone)]
 pub struct Demo {
@@ -46,7 +49,11 @@ pub struct Demo {
 }
 
 impl Demo {
-    /// The only accounts that the door lets in.
+    /// A reseller, its client, and an authority with an event brief: the door lets these in too, and nobody else.
+    #[doc(hidden)]
+    pub const FURTHER_USERS: [&str; 3] = ["reseller", "town-insight.corner-bakery", "police"];
+
+    /// The accounts that the door lets in.
     pub const USERS: [&str; 5] = ["buyer", "analyst", "authority", "officer", "second-officer"];
 }
 
@@ -123,6 +130,15 @@ pub async fn is_open(visit: &Arc<Visit>) -> bool {
     visit.publicly(|_, run| demo.simulated.check(run.instance)).await.is_ok()
 }
 
+/// The number of a simulated customer, and the code that customer care would give for it; none unless the door opens.
+pub async fn customer(visit: &Arc<Visit>) -> Option<serde_json::Value> {
+    if !is_open(visit).await {
+        return None;
+    }
+    let code = visit.portal.service.desk().ok()?.code(FIRST_SIM).ok()?;
+    Some(json!({ "number": FIRST_SIM, "code": code }))
+}
+
 /// The first page.
 pub fn page(visit: &Visit) -> Answer {
     let Demo { psql, stadium, match_day, zone, .. } = near(visit).ok_or_else(Refusal::not_found)?;
@@ -139,7 +155,8 @@ async fn enter(Extension(visit): Visiting) -> Answer<Response> {
         visit.portal.sessions.end(&visit.browser);
         return Ok(Redirect::to("/transparency").into_response());
     }
-    let name = Demo::USERS.into_iter().find(|it| *it == visit.field("as"));
+    let name =
+        Demo::USERS.into_iter().chain(Demo::FURTHER_USERS).find(|it| *it == visit.field("as"));
     let login =
         visit.portal.service.by_provider(&visit.from, name.ok_or_else(Refusal::not_found)?)?;
     sign_in::begin(&visit, login, visit.field("next"))

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use access::Act;
+use access::{Act, Agreement, UseKind};
 use axum::body::Body;
 use axum::extract::{Request, State};
 use axum::http::{HeaderValue, StatusCode, header};
@@ -11,6 +11,7 @@ use axum::response::{IntoResponse, Redirect, Response};
 use serde_json::{Value, json};
 
 use crate::page::{HTML, Page, Refusal, compressed};
+use crate::pages::resale::brand;
 use crate::visit::{SESSION, Visit, address};
 use crate::{Portal, assets, door, secret, twin};
 
@@ -56,6 +57,12 @@ async fn rendered(visit: Arc<Visit>, mut response: Response) -> Response {
 fn render(visit: &Visit, page: &Page, mut response: Response) -> error::Result<Response> {
     let token = visit.token()?;
     let html = visit.language.render(page.template, &frame(visit, &token), &page.values)?;
+    // A page with figures names their release.
+    let has_figures =
+        page.values["page"]["release"].is_object() || page.values["release"].is_object();
+    if let Some(login) = visit.login.as_ref().filter(|_| has_figures) {
+        visit.portal.service.count_use(&login.user, UseKind::Page);
+    }
     // A reader of public pages gets no cookie; a form needs one.
     if visit.cookie(SESSION).is_none() && html.contains(&token) {
         visit.set_cookie(&mut response, SESSION, &visit.browser);
@@ -68,6 +75,7 @@ fn render(visit: &Visit, page: &Page, mut response: Response) -> error::Result<R
 fn frame(visit: &Visit, token: &str) -> Value {
     let (run, demo) = (visit.portal.service.run(), door::near(visit));
     let (config, waits) = (&run.instance.config, twin::is_waiting(visit, run));
+    let agreement = visit.agreement().filter(|_| !waits);
     let user = visit.login.as_ref().map(|it| {
         let may = |act| it.user.role.may(act);
         json!({
@@ -75,13 +83,18 @@ fn frame(visit: &Visit, token: &str) -> Value {
             "partner": it.user.partner.as_ref().map(access::Name::as_str),
             "reads": may(Act::Released), "asks": may(Act::Questions) && !waits,
             "waits": waits, "tries": waits && twin::is_offered(visit, run),
+            "resells": agreement.as_ref().is_some_and(Agreement::adds_clients),
+            "client": agreement.as_ref().and_then(Agreement::client_title),
+            "is_authority": agreement.as_ref().is_some_and(|it| it.authority),
             "approves": may(Act::Approve), "operates": may(Act::Health),
         })
     });
     json!({
         "operator": config.name, "synthetic": config.synthetic, "user": user, "token": token,
         "is_demo": demo.is_some(),
+        "brand": brand::of(visit).map(|it| json!({ "name": it.name, "has_logo": it.logo.is_some() })),
         "here": visit.address, "languages": visit.portal.languages.names(), "assets": assets::version(),
+        "counts_web": run.policy.products.iter().any(|it| it.product.view.is_of_web()),
         "floor": visit.portal.service.run().policy.floor.people(),
     })
 }

@@ -41,6 +41,7 @@ pub struct Language {
     pub code: &'static str,
     name: String,
     templates: Environment<'static>,
+    texts: Arc<Texts>,
 }
 
 /// The texts of a language by `section.key`.
@@ -84,7 +85,7 @@ impl Languages {
 impl Language {
     fn read((code, file): (&'static str, &str), levels: &Levels) -> Result<Self> {
         let texts = Arc::new(Texts::read(file)?.with_levels(levels));
-        let name = texts.format("name").to_owned();
+        let (name, kept) = (texts.format("name").to_owned(), Arc::clone(&texts));
         let sources: Vec<_> = crate::pages::templates().copied().collect();
         let mut templates = ::pages::renderer(&sources).map_err(broken)?;
         templates.add_global("lang", code);
@@ -110,7 +111,12 @@ impl Language {
         templates.add_filter("url", |it: &str| {
             form_urlencoded::byte_serialize(it.as_bytes()).collect::<String>()
         });
-        Ok(Self { code, name, templates })
+        Ok(Self { code, name, templates, texts: kept })
+    }
+
+    /// A text of a section as it is written, for files; the code in plain letters if it has none.
+    pub fn word(&self, section: &str, code: &str) -> String {
+        self.texts.word(section, code)
     }
 
     /// A page with the values of its frame and its own.

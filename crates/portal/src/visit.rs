@@ -4,6 +4,8 @@
 //! a token that was issued for its cookie. Tokens differ on every page, so compression reveals nothing about them.
 //! Source: OWASP CSRF Prevention Cheat Sheet (signed double-submit cookie, Fetch Metadata); RFC 6265bis.
 
+mod multipart;
+
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
@@ -14,7 +16,7 @@ use axum::body::Body;
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, HeaderValue, Method, StatusCode, header};
 use axum::response::Response;
-use engine::run::Run;
+use engine::run::{Partner, Party, Run};
 use jiff::Timestamp;
 use query::Database;
 use server::{Asker, Login, Refused, Visitor};
@@ -53,6 +55,8 @@ pub struct Visit {
     pub login: Option<Login>,
     /// Its query, or its form.
     fields: BTreeMap<String, String>,
+    /// The file that came with its form; empty if there is none.
+    pub upload: Vec<u8>,
 }
 
 impl Visit {
@@ -67,6 +71,7 @@ impl Visit {
             language: portal.languages.first(),
             browser,
             login: None,
+            upload: Vec::new(),
             fields: fields(parts.uri.query().unwrap_or_default().as_bytes()),
         };
         let accepted = visit.header(header::ACCEPT_LANGUAGE.as_str()).split(',');
@@ -99,7 +104,15 @@ impl Visit {
             return Err(forged());
         }
         self.fields = if let Some(login) = &self.login {
-            fields(&service.body(login, body).await?.0)
+            let (body, _memory) = service.body(login, body).await?;
+            match multipart::boundary(self.header(header::CONTENT_TYPE.as_str())) {
+                Some(boundary) => {
+                    let form = multipart::read(&body, boundary).ok_or_else(forged)?;
+                    self.upload = form.file;
+                    form.fields
+                }
+                None => fields(&body),
+            }
         } else {
             let read = tokio::time::timeout(FORM_TIME, axum::body::to_bytes(body, FORM_MOST));
             fields(&read.await.ok().and_then(Result::ok).ok_or_else(forged)?)
@@ -119,6 +132,16 @@ impl Visit {
 
     pub fn now(&self) -> Timestamp {
         self.portal.service.run().clock.now()
+    }
+
+    /// The operator's local day.
+    pub fn today(&self) -> jiff::civil::Date {
+        self.portal.service.run().instance.zone().to_datetime(self.now()).date()
+    }
+
+    /// The agreement of the user's partner as it is written, whether or not it holds.
+    pub fn agreement(&self) -> Option<access::Agreement> {
+        self.portal.service.agreement(&self.login.as_ref()?.user)
     }
 
     /// The value of a field; empty if there is none.
@@ -159,6 +182,29 @@ impl Visit {
         let visit = Arc::clone(self);
         let done = self.portal.service.acting((self.login()?, act), move |run| work(&visit, run));
         done.await.map_err(Refusal::for_staff)
+    }
+
+    /// Does work that reads no table for the user's partner. The user is told what is wrong with a form, and never which of
+    /// the operator's files is.
+    ///
+    /// # Errors
+    /// The refusal of the service, or any error of `work`.
+    pub async fn for_partner<T: Send + 'static>(
+        self: &Arc<Self>,
+        work: impl FnOnce(&Self, &Run<'_>, &Partner) -> error::Result<T> + Send + 'static,
+    ) -> Result<T, Refusal> {
+        let (visit, login) = (Arc::clone(self), self.login()?);
+        let user = login.user.clone();
+        let party = Party {
+            role: user.role,
+            partner: user.partner,
+            purpose: String::new(),
+            questions: false,
+        };
+        let done = self.portal.service.acting((login, Act::Released), move |run| {
+            Ok(work(&visit, run, &Partner::of(run.instance, run.policy, party)?))
+        });
+        done.await?.map_err(Refusal::for_staff)
     }
 
     /// Does work that needs no login, within the limits that all such work shares.

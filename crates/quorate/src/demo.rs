@@ -7,7 +7,9 @@ mod distance;
 mod folder;
 mod guests;
 mod operator;
+mod police;
 mod provenance;
+mod resale;
 mod summary;
 
 use std::fs;
@@ -64,6 +66,7 @@ pub fn prepare(demo: &Settings) -> Result<Shown> {
     let earlier = (size.months > 1).then(|| Month::september(demo, size)).transpose()?;
     let (earlier, october) = (earlier.into_iter().collect::<Vec<_>>(), Month::october(demo, size)?);
     let instance = folder::data(demo, &october.simulated.areas)?;
+    police::complete_policy(&instance, october.stadium()?)?;
     for month in &earlier {
         let (_, mut publications) = publish(&instance, month)?;
         // October's first week begins in September, so the truth of these days is kept too.
@@ -188,9 +191,11 @@ pub fn serve(shown: Shown, port: u16, output: &Output) -> Result<()> {
     } else {
         format!("present_lad={lad}")
     };
+    let password = guests::invite(&instance, &publications)?;
+    guests::invite_approved(&instance, &password, &district, october.match_day())?;
     let demo = portal::Demo {
         simulated,
-        password: guests::invite(&instance, &publications)?,
+        password,
         psql: None,
         page,
         stadium: district,

@@ -10,6 +10,10 @@ mod answers;
 mod audience;
 #[path = "portal/demo.rs"]
 mod demo;
+#[path = "portal/event_briefs.rs"]
+mod event_briefs;
+#[path = "portal/resale.rs"]
+mod resale;
 #[path = "portal/served.rs"]
 mod served;
 
@@ -31,6 +35,7 @@ fn the_portal_gives_each_visitor_what_the_engine_allows_and_no_more() {
     a_question_is_charged_only_by_the_button_under_its_prices(served);
     a_form_from_elsewhere_changes_nothing(served);
     what_visitors_write_is_never_markup(served);
+    resale::a_partner_sells_a_part_of_its_agreement_under_its_own_name(served);
     a_session_ends_with_its_account(served);
     a_decision_needs_the_password_and_a_freeze_stops_every_page(served);
 }

@@ -5,7 +5,7 @@
 
 use std::sync::Arc;
 
-use access::{Act, Agreement, Agreements, Happened, Officer};
+use access::{Act, Agreement, Clients, Happened, Officer};
 use axum::Extension;
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Redirect, Response};
@@ -31,6 +31,9 @@ pub enum Step {
     Policy,
     Freeze,
     Thaw,
+    DeclineClient,
+    Brief,
+    StopBrief,
 }
 
 impl Step {
@@ -69,7 +72,7 @@ enum Subject {
     Policy,
     Agreement(Box<Agreement>),
     Freeze(ledger::Step),
-    /// Its id says all: a plan, a release, or a partner.
+    /// Its id says all: a plan, a release, a brief, or a partner.
     Named,
 }
 
@@ -77,8 +80,8 @@ impl Subject {
     fn read(run: &Run<'_>, step: Step, id: &str) -> Result<Self> {
         Ok(match step {
             Step::Policy => Self::Policy,
-            Step::Agreement => Self::Agreement(Box::new(
-                Agreements::of(&run.instance.root).get(id).map_err(of_access)?,
+            Step::Agreement | Step::DeclineClient => Self::Agreement(Box::new(
+                Clients::of(&run.instance.root).to_approve(id).map_err(of_access)?,
             )),
             Step::Thaw => Self::Freeze(run.freeze_of(partner(id))?),
             _ => Self::Named,
@@ -102,7 +105,13 @@ impl Subject {
                 Some(effect) => json!({ "effect": effect }),
                 None => json!({ "text": run.policy_difference()?.changes.join("\n") }),
             },
-            Self::Agreement(it) => json!({ "outlook": query::outlook(run, &it)?, "text": it.text }),
+            Self::Agreement(it) => json!({
+                "outlook": query::outlook(run, &it)?, "agreement": super::terms::of(run, &it), "file": it.text,
+                "before": run.agreement_before(&it)?.map(|it| super::terms::of(run, &it)),
+            }),
+            Self::Named if matches!(step, Step::Brief | Step::StopBrief) => {
+                json!({ "asked": super::event_briefs::for_officers(run)?.into_iter().find(|it| it["id"] == id) })
+            }
             Self::Freeze(it) => json!({ "text": it.reason }),
             Self::Named if step == Step::Approve => json!({ "text": run.explain_proposal(id)? }),
             Self::Named => json!({}),
@@ -167,25 +176,41 @@ fn decide(
     (step, id, subject): (Step, &str, &Subject),
     by: (&Officer, &str),
 ) -> Result<Option<(Happened, String)>> {
+    let (officer, reason) = by;
     let proposal = match step {
         Step::Publish => return run.publish(id, by).map(|it| Some((Happened::Published, it.id))),
         Step::Withdraw => {
             return run.withdraw(id, by).map(|it| Some((Happened::Withdrawn, it.join(", "))));
         }
         Step::Freeze => {
-            freeze(&run.instance.root, partner(id), (Some(by.0), by.1))?;
+            freeze(&run.instance.root, partner(id), (Some(officer), reason))?;
             // The copy comes first, because the ledger may have to wait for a release.
             let recalled = recall(run.instance);
             return record_freezes(run.instance, run.clock, run.waiting)
                 .and(recalled)
                 .map(|_| None);
         }
-        Step::Approve | Step::Agreement | Step::Policy | Step::Thaw => match subject {
-            Subject::Policy => Proposal::Policy,
-            Subject::Agreement(it) => Proposal::Agreement(it),
-            Subject::Freeze(it) => Proposal::Thaw(it),
-            Subject::Named => Proposal::Release(id),
-        },
+        Step::Brief => {
+            query::event::approve_brief(run, id, officer, reason)?;
+            return Ok(Some((Happened::Approved, format!("event brief {id}"))));
+        }
+        Step::StopBrief => {
+            return run
+                .stop_brief(id, by)
+                .map(|()| Some((Happened::Withdrawn, format!("event brief {id}"))));
+        }
+        Step::Approve | Step::Agreement | Step::DeclineClient | Step::Policy | Step::Thaw => {
+            match subject {
+                Subject::Agreement(it) if step == Step::DeclineClient => {
+                    run.decline_client(it, officer, reason)?;
+                    return Ok(Some((Happened::Withdrawn, format!("proposal of {id}"))));
+                }
+                Subject::Policy => Proposal::Policy,
+                Subject::Agreement(it) => Proposal::Agreement(it),
+                Subject::Freeze(it) => Proposal::Thaw(it),
+                Subject::Named => Proposal::Release(id),
+            }
+        }
     };
     run.approve(proposal, by).map(|it| Some((Happened::Approved, it.step.of)))
 }

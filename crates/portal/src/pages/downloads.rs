@@ -23,12 +23,14 @@ use crate::visit::{Visit, Visiting};
 
 const ZIP: &str = "application/zip";
 
+const WORKBOOK: &str = "data.xlsx";
+
 /// What writes the files of an export.
 type Format = fn(&Tables) -> formats::Result<Vec<File>>;
 
 /// The exports by name; several files are packed.
 pub const EXPORTS: [(&str, Format); 3] = [
-    ("data.xlsx", |it| Ok(vec![formats::xlsx(it)?])),
+    (WORKBOOK, |it| Ok(vec![formats::xlsx(it)?])),
     ("data.gpkg", |it| Ok(vec![formats::geopackage(it)?])),
     ("sdmx.zip", |it| Ok([vec![formats::sdmx_structure(it)?], formats::sdmx_csv(it)?].concat())),
 ];
@@ -128,6 +130,7 @@ pub async fn export(
     let offered = offered.filter(|_| write.is_some() || name == FLOWS);
     let (release, licence) = offered.zip(licence(&visit)).ok_or_else(Refusal::not_found)?;
     service.download(&reader, (&id, &name)).await?;
+    let brand = super::resale::brand::of(&visit).filter(|_| name == WORKBOOK);
     let exporting = &visit.portal.exporting;
     let made = service.reading(&reader, move |_, _| {
         // An export holds the whole release in memory, so one is made at a time. The lock comes after the user's turn:
@@ -139,6 +142,10 @@ pub async fn export(
         let geography = Arc::clone(&run.policy.geography);
         let (publication, with) = (run.published(&release.id)?, (licence, geography));
         packed(match write {
+            Some(_) if brand.is_some() => {
+                let write = |tables: &Tables| formats::branded_xlsx(tables, brand.as_ref());
+                vec![formats::written(&publication, about, with, write)?]
+            }
             Some(write) => formats::written(&publication, about, with, write)?,
             None => formats::matrices(&publication, about, with)?,
         })
@@ -159,7 +166,7 @@ fn packed(files: Vec<File>) -> error::Result<(&'static str, Vec<u8>)> {
 
 /// The licence of a visitor's agreement, if exports can cite it.
 pub fn licence(visit: &Visit) -> Option<Licence> {
-    let own = visit.portal.service.agreement(&visit.login.as_ref()?.user)?.terms.licence?;
+    let own = visit.agreement()?.terms.licence?;
     own.url.starts_with("https://").then_some(Licence { name: own.name, url: own.url })
 }
 

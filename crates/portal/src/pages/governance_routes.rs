@@ -1,9 +1,10 @@
-//! Routes and templates for officers, engineers and the public.
+//! Routes and templates for officers, engineers, resellers, authorities and the public.
 
 use axum::Router;
 use axum::routing::get;
 
-use super::{decision, inbox, operations, policy, public};
+use super::resale::{brand, client_form, clients, usage};
+use super::{decision, event_briefs, inbox, operations, policy, public, terms};
 
 pub const TEMPLATES: &[(&str, &str)] = templates![
     "refusal",
@@ -22,7 +23,17 @@ pub const TEMPLATES: &[(&str, &str)] = templates![
     "transparency",
     "register",
     "object",
-    "receipt"
+    "receipt",
+    "terms",
+    "agreements",
+    "clients",
+    "client",
+    "client_form",
+    "brand",
+    "event_brief",
+    "authority_briefs",
+    "authority_brief",
+    "customer"
 ];
 
 pub fn routes() -> Router {
@@ -31,6 +42,15 @@ pub fn routes() -> Router {
         .route("/inbox/{release}", get(inbox::review))
         .route("/evidence", get(inbox::evidence_file))
         .route("/decide", get(decision::show).post(decision::take))
+        .route("/agreements", get(terms::list))
+        .route("/clients", get(clients::list))
+        .route("/clients/terms", get(client_form::show).post(client_form::propose))
+        .route("/clients/use", get(usage::file))
+        .route("/clients/{client}", get(clients::show).post(clients::change))
+        .route("/brand", get(brand::show).post(brand::change))
+        .route("/brand/logo", get(brand::logo))
+        .route("/event-briefs", get(event_briefs::list).post(event_briefs::request))
+        .route("/event-briefs/{id}", get(event_briefs::show))
         .route("/budget", get(policy::budget))
         .route("/requests", get(policy::requests))
         .route("/policy", get(policy::show))

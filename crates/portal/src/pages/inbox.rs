@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use access::{Act, Agreements};
+use access::{Act, Clients};
 use axum::Extension;
 use axum::extract::Path;
 use axum::response::Response;
@@ -35,13 +35,16 @@ pub async fn show(Extension(visit): Visiting) -> Answer {
         let (inbox, evidence, cap, effect) = super::policy::with_written(run, |run| {
             Ok((run.inbox()?, evidence(run)?, run.policy.caps.rho.to_string(), run.policy_effect()?))
         })?;
-        let outlook = |it: &Recipient| {
-            query::outlook(run, &Agreements::of(&run.instance.root).get(&it.partner).map_err(of_access)?)
+        let told = |it: &Recipient| {
+            let own = Clients::of(&run.instance.root).to_approve(&it.partner).map_err(of_access)?;
+            Ok(json!({ "outlook": query::outlook(run, &own)?, "terms": super::terms::of(run, &own) }))
         };
-        let outlooks = inbox.agreements.iter().map(outlook).collect::<Result<Vec<_>>>()?;
+        let agreements = inbox.agreements.iter().map(told).collect::<Result<Vec<_>>>()?;
+        let mut briefs = super::event_briefs::for_officers(run)?;
+        briefs.retain(|it| it["stage"] == "waiting");
         Ok(json!({
             "areas": super::area::approval::count(run.instance)?,
-            "inbox": inbox, "evidence": evidence, "cap": cap, "effect": effect, "outlooks": outlooks,
+            "inbox": inbox, "evidence": evidence, "cap": cap, "effect": effect, "agreements": agreements, "briefs": briefs,
             "published": paged(visit, &published),
             "done": super::decision::Step::named(visit.field("done")),
         }))

@@ -2,10 +2,13 @@
 //!
 //! Phone numbers, codes and receipts travel in forms and never in addresses, which browsers and proxies keep.
 
+use std::sync::Arc;
+
 use axum::Extension;
 use axum::extract::Path;
 use axum::http::header;
 use axum::response::{IntoResponse, Response};
+use engine::run::public_briefs;
 use engine::texts;
 use serde_json::{Value, json};
 use vault::requests;
@@ -15,9 +18,14 @@ use crate::page::{Answer, HTML, Page, Refusal, compressed};
 use crate::visit::{Visit, Visiting};
 
 pub async fn transparency(Extension(visit): Visiting) -> Answer {
-    let report = visit
-        .publicly(|_, run| texts::transparency(run.instance, run.policy, &*run.history()?, None));
-    Ok(Page::new("transparency.html", json!({ "report": report.await? })))
+    let values = visit.publicly(|_, run| {
+        let history = run.history()?;
+        Ok(json!({
+            "report": texts::transparency(run.instance, run.policy, &history, None)?, "briefs": public_briefs(&history),
+            "venues": run.policy.event_venues().into_iter().map(|it| it.name).collect::<Vec<_>>(),
+        }))
+    });
+    Ok(Page::new("transparency.html", values.await?))
 }
 
 pub async fn register(Extension(visit): Visiting) -> Answer {
@@ -30,6 +38,7 @@ pub async fn register(Extension(visit): Visiting) -> Answer {
             register::Fact::Withdrawal { release } | register::Fact::Loss { release } => {
                 wanted.is_empty() || release == wanted
             }
+            register::Fact::Approval { of } if wanted == "event-briefs" => ledger::BriefName::parse(of).is_some(),
             _ => wanted.is_empty(),
         };
         let leaves: Vec<_> = log.leaves().iter().rev().filter(is_wanted).collect();
@@ -66,12 +75,15 @@ pub async fn verifier(Extension(visit): Visiting) -> Answer<Response> {
 }
 
 pub async fn objection(Extension(visit): Visiting) -> Answer {
-    objection_form(&visit, visit.field("step") == "code")
+    objection_form(&visit, visit.field("step") == "code").await
 }
 
-fn objection_form(visit: &Visit, has_code: bool) -> Answer {
+async fn objection_form(visit: &Arc<Visit>, has_code: bool) -> Answer {
     let can_send = visit.portal.service.desk()?.can_send();
-    let values = json!({ "can_send": can_send, "has_code": has_code || !can_send, "number": visit.field("number") });
+    let values = json!({
+        "can_send": can_send, "has_code": has_code || !can_send, "number": visit.field("number"),
+        "demo_customer": crate::door::customer(visit).await,
+    });
     Ok(Page::new("object.html", values))
 }
 
@@ -89,7 +101,7 @@ pub async fn object(Extension(visit): Visiting) -> Answer {
     });
     match done.await {
         Ok(values) => Ok(Page::new("object.html", values)),
-        Err(refusal) => objection_form(&visit, has_code)?.refusing(refusal),
+        Err(refusal) => objection_form(&visit, has_code).await?.refusing(refusal),
     }
 }
 

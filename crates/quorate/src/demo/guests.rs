@@ -1,4 +1,5 @@
-//! Whom the demo's door lets in: a shop's buyer and analyst, two officers, and an authority that is still trying the twin.
+//! Whom the demo's door lets in: a shop's buyer and analyst, two officers, an authority that is still trying the twin,
+//! a reseller with its client, and the police.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -12,6 +13,7 @@ use publication::Publication;
 use vault::clock::{Clock, SystemClock};
 use vault::instance::Instance;
 
+use super::{police, resale};
 use crate::command::decide::with_run;
 use crate::command::local_day;
 use crate::command::user::accounts;
@@ -67,6 +69,32 @@ pub fn invite(instance: &Instance, publications: &[Publication]) -> Result<Strin
     Ok(password)
 }
 
+/// Adds, once, those for whom the officers have approved something: a reseller's client in `district`, and the police.
+pub fn invite_approved(
+    instance: &Instance,
+    password: &str,
+    district: &str,
+    match_day: Option<Date>,
+) -> Result<()> {
+    let accounts = accounts(instance)?;
+    let ([.., first, second], [.., last_guest]) =
+        (portal::Demo::USERS, portal::Demo::FURTHER_USERS);
+    if accounts.user(last_guest).is_ok() {
+        return Ok(());
+    }
+    let officer = |name| accounts.confirmed(name, password).map_err(of_access);
+    let (officers, policy) = ([officer(first)?, officer(second)?], Policy::read(instance)?);
+    let [(_, shop), (_, authority)] = drafts(&policy, local_day(instance));
+    with_run(instance, &policy, |run| {
+        // A freeze in the folder of an earlier demo must not keep its officers from ending it.
+        if run.check_open("").is_err() {
+            return Ok(());
+        }
+        resale::invite(&run, &accounts, password, &officers[0], &shop, district)?;
+        police::invite(&run, &accounts, password, &officers, &authority, match_day)
+    })
+}
+
 /// The password stays with the keys, because an officer's appointment rests on it.
 fn password(instance: &Instance) -> Result<String> {
     let path = instance.config.keys_dir.with_file_name("password");
@@ -85,6 +113,8 @@ fn drafts(policy: &Policy, today: Date) -> [(&'static str, Draft); 2] {
     };
     let shop = Draft {
         products,
+        contact: Some("data@example.org".to_owned()),
+        identification: Some("loyalty cards and surveys".to_owned()),
         share: Some("1".to_owned()),
         kind: Some(Organisation::Commercial),
         licence: Some(access::Licence {
@@ -97,6 +127,8 @@ fn drafts(policy: &Policy, today: Date) -> [(&'static str, Draft); 2] {
         products: OF_AUTHORITY.map(str::to_owned).to_vec(),
         kind: Some(Organisation::Government),
         authority: true,
+        contact: Some("planning@example.org".to_owned()),
+        identification: Some("cameras, and legal powers to obtain records".to_owned()),
         twin_evaluated: Some(today),
         ..draft("planning of services")
     };

@@ -215,6 +215,7 @@ pub struct Reply {
     pub status: u16,
     pub head: String,
     pub body: String,
+    pub bytes: Vec<u8>,
 }
 
 impl Reply {
@@ -241,28 +242,50 @@ impl Browser<'_> {
         self.post(path, "", &[fields, &[("token", &token)]].concat())
     }
 
+    /// Takes an officer's decision about what its page shows now.
+    pub fn decide(&mut self, step: &str, id: &str) -> Reply {
+        let page = self.get(&format!("/decide?step={step}&id={id}")).body;
+        let seen = page
+            .split("name=\"seen\" value=\"")
+            .nth(1)
+            .and_then(|it| it.split('"').next())
+            .unwrap_or_default();
+        self.submit(
+            "/decide",
+            &[
+                ("step", step),
+                ("id", id),
+                ("seen", seen),
+                ("reason", "as checked"),
+                ("password", PASSWORD),
+            ],
+        )
+    }
+
     pub fn post(&mut self, path: &str, headers: &str, fields: &[(&str, &str)]) -> Reply {
         let pairs: Vec<String> =
             fields.iter().map(|(name, value)| format!("{name}={}", encoded(value))).collect();
-        self.send(&format!("POST {path}"), headers, &pairs.join("&"))
+        self.send(&format!("POST {path}"), headers, pairs.join("&"))
     }
 
     /// HTTP/1.0, so that no body comes in chunks.
-    pub fn send(&mut self, line: &str, headers: &str, body: &str) -> Reply {
+    pub fn send(&mut self, line: &str, headers: &str, body: impl AsRef<[u8]>) -> Reply {
+        let body = body.as_ref();
         let (address, cookie, length) = (&self.served.address, &self.cookie, body.len());
         let mut socket = TcpStream::connect(address).unwrap();
         let request = format!(
-            "{line} HTTP/1.0\r\nHost: {address}\r\nCookie: {cookie}\r\nContent-Length: {length}\r\n{headers}\r\n{body}"
+            "{line} HTTP/1.0\r\nHost: {address}\r\nCookie: {cookie}\r\nContent-Length: {length}\r\n{headers}\r\n"
         );
-        socket.write_all(request.as_bytes()).unwrap();
+        socket.write_all(&[request.as_bytes(), body].concat()).unwrap();
         let mut all = Vec::new();
         socket.read_to_end(&mut all).unwrap();
-        let all = String::from_utf8_lossy(&all);
-        let (head, body) = all.split_once("\r\n\r\n").unwrap();
+        let text = String::from_utf8_lossy(&all);
+        let (head, body) = text.split_once("\r\n\r\n").unwrap();
         let reply = Reply {
             status: head[9..12].parse().unwrap(),
             head: head.to_owned(),
             body: body.to_owned(),
+            bytes: all[head.len() + 4..].to_vec(),
         };
         if let Some(cookie) =
             reply.header("set-cookie").split(';').next().filter(|it| it.contains("session="))

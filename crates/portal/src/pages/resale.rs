@@ -1,0 +1,6 @@
+//! The pages of a partner that sells the figures on: its clients, their use, and its brand.
+
+pub mod brand;
+pub mod client_form;
+pub mod clients;
+pub mod usage;
