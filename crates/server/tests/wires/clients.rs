@@ -9,7 +9,7 @@ use serde_json::json;
 use tokio_postgres::SimpleQueryMessage;
 
 use super::raw::PASSWORD;
-use super::serving::{PURPOSE, Serving};
+use super::serving::{PURPOSE, Serving, either};
 use super::world::Operator;
 use super::{flight, http};
 
@@ -19,12 +19,12 @@ const DISTRICTS: &str =
 
 /// Changes of the seller's agreement that leave it less than its client has.
 const LOSSES: [(&str, &str); 7] = [
-    ("adds_clients = true", ""),
+    ("[periods]", "accreditation = { id = \"A\", expires = 2020-01-01 }\n[periods]"),
     ("[\"AB\"]", "[\"AB11\"]"),
     ("\"residents\", ", ""),
     ("2026-01", "2026-11"),
     ("2099-12-31", "2020-12-31"),
-    ("[periods]", "accreditation = { id = \"A\", expires = 2020-01-01 }\n[periods]"),
+    ("adds_clients = true", ""),
     ("purposes", "broken"),
 ];
 
@@ -89,7 +89,8 @@ fn a_client_reads_no_more_than_its_seller_and_no_longer() {
 
     let file = root.join("agreements/partner-1.toml");
     let whole = fs::read_to_string(&file).unwrap();
-    for (part, less) in LOSSES {
+    // A private PostgreSQL is set up again after each change, which takes a second.
+    for (part, less) in LOSSES.into_iter().take(either(LOSSES.len(), 2)) {
         let narrow = || fs::write(&file, whole.replace(part, less)).unwrap();
         assert_eq!(reads_after(&serving, narrow), [false; 3], "{part}");
         fs::write(&file, &whole).unwrap();

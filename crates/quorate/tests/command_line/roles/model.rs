@@ -86,6 +86,8 @@ pub enum Need {
     Question,
     /// The values of the correction, while it is held.
     Held,
+    /// The list of event briefs, for officers and public authorities.
+    Briefs,
     /// A page for officers.
     Office,
     /// Health, metrics and load reports.
@@ -204,6 +206,7 @@ impl Model {
                     && by.contains(user.name)
                     && self.appointed.contains(user.name)
             }
+            Need::Briefs => is_officer || is_in && self.terms == Terms::Authority,
             Need::Office => is_officer,
             Need::Health => user.is_staff(),
             Need::Never => false,
