@@ -33,6 +33,16 @@ async function choose(page, label, value) {
   await page.waitForURL(url => [...url.searchParams.values()].includes(value));
 }
 
+/** Follows a link to a question and pays for it; returns its rows, each with the figure of a column. */
+async function askedFromPage(page, link, column) {
+  await press(page, link);
+  await press(page, "Run or show prices");
+  await page.getByLabel("± 500 people").check();
+  await press(page, "Ask at this price");
+  const rows = rowsOf((await download(page, "Download the answer")).buffer);
+  return rows.map(it => ({ ...it, value: Number(it[column]), lo: Number(it[`${column}_lo`]), hi: Number(it[`${column}_hi`]) }));
+}
+
 function trueVisits(demo, first, last) {
   const days = ["operator-september", "operator"].flatMap(it => demo.truth("footfall", "district_day", "rows", { present_in: PLACE }, it));
   return sum(days.filter(it => it.labels.day >= first && it.labels.day <= last));
@@ -46,7 +56,9 @@ const trueShare = (cells, code) => 100 * sum(cells.filter(it => Object.values(it
 /** The true percentage of a place's visitors who live in some districts or pools. */
 function trulyFrom(demo, place, homes) {
   const all = demo.truth("catchment", "district_home_district", "people", { present_in: place }).filter(it => it.labels.district !== place);
-  return 100 * sum(all.filter(it => homes.includes(it.labels.district))) / sum(all);
+  const singles = [place, ...all.map(it => it.labels.district)], pooled = [..."1234567"].map(it => `LU${it}`).filter(it => !singles.includes(it));
+  const isInside = home => homes.includes(home) || home.startsWith("others") && pooled.every(it => homes.includes(it));
+  return 100 * sum(all.filter(it => isInside(it.labels.district))) / sum(all);
 }
 
 /** The homes that the catchment map shades, and the districts in them. */
@@ -57,7 +69,10 @@ async function shaded(page) {
 
 /** Saves the flows that the page shows, and holds them against the truth; returns them with their true values. */
 async function savedFlows(demo, table, [from, to], labels) {
-  const rows = rowsOf((await download(demo.page, /Download the table.*Where do people travel/)).buffer);
+  const rows = [];
+  for (const name of [/Download the table.*Where do people travel/, /Download the table.*counted together/]) {
+    if (await demo.page.getByRole("link", { name }).count()) rows.push(...rowsOf((await download(demo.page, name)).buffer));
+  }
   for (const row of rows) row.truth = sum(demo.truth("trips", table, "average_day", { ...labels, [from]: row[from], [to]: row[to] }));
   const held = rows.filter(it => it.truth >= it.range_low && it.truth <= it.range_high).length;
   const said = `${held} of ${rows.length} ranges hold, and the total is ${(sum(rows, "trips_a_day") / sum(rows, "truth")).toFixed(2)} of the truth`;
@@ -127,16 +142,20 @@ export const questions = {
 
   // Which of three sites has most footfall in trading hours, on weekdays and at weekends?
   async R1(demo) {
-    const sites = [PLACE, "LU1", "LU4"], page = await openPlace(demo, [...sites, "LU2", "LU5"]), found = [];
+    const sites = [PLACE, "LU1", "LU4"], page = await openPlace(demo, [...sites, "LU2", "LU5"], "analyst"), found = [];
     assert.equal(await page.locator(".hero .big").count(), 5);
     await demo.check("five-places");
     for (const other of [/Remove LU2/, /Remove LU5/]) await press(page, other);
     await demo.picture("compare", page.locator(".heading"), page.locator(".hero"));
-    for (const kind of ["weekday", "weekend"]) {
-      for (const [at, site] of sites.entries()) {
-        const real = sum(trueHours(demo, site, kind).filter(it => it.labels.hour >= 9 && it.labels.hour < 18));
-        found.push(`${site} ${kind} ${demo.holds(await demo.figure(cell(page, "spans", `${kind}, 09:00`, at)), real)}`);
-      }
+    for (const [at, site] of sites.entries()) {
+      const real = sum(trueHours(demo, site, "weekday").filter(it => it.labels.hour >= 9 && it.labels.hour < 18));
+      found.push(`${site} weekday hours ${demo.holds(await demo.figure(cell(page, "spans", "Weekday, 09:00", at)), real)}`);
+    }
+    // Single hours of a weekend have too few people for a release.
+    const arrivals = await askedFromPage(page, "Count the arrivals", "arrivals_in_month");
+    for (const site of sites) {
+      const isOwn = it => it.district === site && it.day_type === "weekend";
+      found.push(`${site} weekend arrivals ${demo.holds(arrivals.find(isOwn), sum(demo.truthFile("arrivals.csv").filter(isOwn)))}`);
     }
     return found.join("; ");
   },
@@ -166,14 +185,9 @@ export const questions = {
   async R4(demo) {
     const page = await openPlace(demo, [PLACE, "LU1"], "analyst"), { districts } = await shaded(page);
     const overlap = demo.holds(await demo.figure(cell(page, "catchment_overlap", "LU1")), trulyFrom(demo, "LU1", [PLACE, ...districts]));
-    await press(page, "Count the people who go to both");
-    await press(page, "Run or show prices");
-    await page.getByLabel("± 500 people").check();
-    await press(page, "Ask at this price");
-    const [both] = rowsOf((await download(page, "Download the answer")).buffer);
-    const [value, lo, hi] = ["", "_lo", "_hi"].map(end => Number(both[`customers_in_both${end}`]));
-    const pair = demo.truthFile("pairs.csv").map(Object.values).find(it => it.includes(PLACE) && it.includes("LU1"));
-    return `% in the catchment ${overlap}; customers in both ${demo.holds({ value, lo, hi }, Number(pair.at(-1)))}`;
+    const [both] = await askedFromPage(page, "Count the people who go to both", "seen_in_both");
+    const real = sum(demo.truthFile("shared.csv").filter(it => it.district === PLACE && it.also_in === "LU1"));
+    return `% in the catchment ${overlap}; seen in both ${demo.holds(both, real)}`;
   },
 
   // An average weekday's matrix for the morning, the inter-peak and the evening, as a file for my model?
@@ -208,7 +222,7 @@ export const questions = {
     await demo.picture("checks", page.locator("#checks"));
     const cells = demo.truth("trips", "district_flow_day_type", "average_day", { day_type: "weekday" });
     const { rows } = await savedFlows(demo, "district_flow_day_type", ["origin", "destination"], { day_type: "weekday" });
-    const inPairs = sum(rows, "truth") + sum(cells.filter(it => it.labels.origin === it.labels.destination));
+    const inPairs = sum(rows.filter(it => !it.destination.startsWith("others")), "truth") + sum(cells.filter(it => it.labels.origin === it.labels.destination));
     await says(page, "Trips that this matrix publishes");
     return `rate ${rate}; km ${length}; % in single pairs ${demo.holds(await read("single pairs"), 100 * inPairs / sum(cells))}`;
   },

@@ -173,7 +173,8 @@ fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
     let inside = flows.iter().filter(touches).find(|it| it.cell.code == it.to);
     let back = largest.and_then(|top| ends(&|it| it.cell.code == top.to && it.to == top.cell.code));
     // A two-way pair prints one figure in both directions, which is no finding about the way back.
-    let back = back.filter(|back| largest.is_some_and(|top| top.cell.value != back.cell.value));
+    let is_two_way = shelf.is_two_way(&cut)?;
+let back = back.filter(|_| !is_two_way);
     for (id, flow) in [("largest", largest), ("back", back), ("inside", inside)] {
         brief.figures.extend(flow.map(|it| offer.list(shelf, &cut, (id, Form::Figure), &[it])));
     }

@@ -23,7 +23,7 @@ pub struct Demo {
     /// 2 for September and October 2026, 1 for October alone [default: 2].
     #[arg(long, value_name = "M", value_parser = value_parser!(u8).range(1..=2))]
     pub months: Option<u8>,
-    /// The same seed gives the same operator; the noise is new every time [default: 1].
+    /// The same seed gives the same operator; the noise is new every time [default: 2 in Luton, else 1].
     #[arg(long, value_name = "S")]
     pub seed: Option<u64>,
     /// Release the three products of `init --fixed-prices`, instead of all.

@@ -48,12 +48,13 @@ const fn one() -> u8 {
 }
 
 /// Small groups are hidden, so only a real operator's density shows what one would get. Luton's districts are of a
-/// city's size, and few enough for three whole weeks in a short run.
+/// city's size, and few enough for three whole weeks in a short run. Seed 1 would put three of its four sensitive places,
+/// where nobody is counted, into the district of the stadium.
 const TOWN: Size =
-    Size { subscribers: 97_000, days: 11, months: 2, seed: 1, market: Market::Luton };
+    Size { subscribers: 97_000, days: 11, months: 2, seed: 2, market: Market::Luton };
 
 /// What `--subscribers` and `--fixed-prices` start from.
-const REGION: Size = Size { subscribers: 100_000, days: 7, market: Market::Stevenage, ..TOWN };
+const REGION: Size = Size { subscribers: 100_000, days: 7, seed: 1, market: Market::Stevenage, ..TOWN };
 
 /// The size of the folder's demo, or of a new one. A folder of another demo is not touched.
 pub fn claim(demo: &Settings) -> Result<Size> {

@@ -23,6 +23,9 @@ const CROWD: f64 = 0.15;
 /// Visitors from abroad for each customer, as in a tourist region: fewer would all be hidden at this size.
 const VISITORS: f64 = 0.06;
 
+/// Calls, texts and data sessions of a SIM and day in the town: more than call records have, and far fewer than signalling.
+const TOWN_EVENTS: f64 = 18.0;
+
 /// One month of raw files, with its truth.
 pub struct Month {
     pub world: World,
@@ -112,11 +115,11 @@ fn world(
     month: i8,
     crowd: f64,
 ) -> World {
-    let area = if market == Market::Luton { "LU" } else { "SG" };
+    let (area, events_per_day) = match market { Market::Luton => ("LU", TOWN_EVENTS), Market::Stevenage => ("SG", World::default().events_per_day) };
     let (first_day, origin) = (Date::constant(2026, month, 1), area.to_owned());
     // Only in a varied world does anybody go abroad, which the catalogue counts.
     let is_varied = !demo.fixed_prices;
     let visitor = if is_varied { VISITORS } else { Rates::default().visitor };
     let rates = Rates { stadium: 0.0, cup_match: crowd, visitor, ..Rates::default() };
-    World { subscribers, days, first_day, seed, origin, is_varied, rates, ..World::default() }
+    World { subscribers, days, first_day, seed, origin, events_per_day, is_varied, rates, ..World::default() }
 }

@@ -18,7 +18,7 @@ use crate::land::SPOTS;
 #[derive(Default)]
 struct Counts<'labels>(BTreeMap<Vec<&'labels str>, (u32, f64)>);
 
-/// As [`super::score`], and writes the true cells into the folder `to`.
+/// As [`super::score`] for one folder of each product, and writes the true cells into the folder `to`.
 ///
 /// # Errors
 /// [`ScoreError`] naming a file that cannot be read or written.
@@ -35,7 +35,7 @@ pub fn score_and_keep_truth(
             && u32::try_from(stay.spot / SPOTS) == Ok(town.land.stadium)
             && (stay.minutes.start / 60, stay.minutes.end / 60) == (17, 23)
     };
-    let products = count(town, choices, folders, &mut |diary: &Diary| {
+    let mut note = |diary: &Diary| {
         let home = &choices.zoning.of_spots[diary.home];
         if diary.stays.iter().any(is_at_match) {
             crowd.add(
@@ -55,20 +55,35 @@ pub fn score_and_keep_truth(
             let kind = if town.days[usize::from(stay.day)].weekend { "weekend" } else { "weekday" };
             arrivals.add(&[district(stay), kind], diary);
         }
-    })?;
-    write_cells(&products, &to.join("cells.csv"))
+};
+// Counting takes far longer than drawing the diaries again, so each half of the releases gets a thread.
+let (first, second) = folders.split_at(folders.len().div_ceil(2));
+let (first, second) = std::thread::scope(|scope| {
+let other = scope.spawn(|| scored(town, choices, second, &mut |_| ()));
+(scored(town, choices, first, &mut note), other.join().unwrap_or_else(|cause| std::panic::resume_unwind(cause)))
+});
+let ((scores, cells), (more_scores, more_cells)) = (first?, second?);
+let head = b"product,table,measure,labels,counts,value\n".to_vec();
+std::fs::write(to.join("cells.csv"), [head, cells, more_cells].concat()).map_err(csv::Error::from)
         .and_then(|()| {
             crowd.write(&["district", "lad", "age_band", "gender"], &to.join("crowd.csv"))
         })
         .and_then(|()| shared.write(&["district", "also_in"], &to.join("shared.csv")))
         .and_then(|()| arrivals.write(&["district", "day_type"], &to.join("arrivals.csv")))
         .map_err(|cause| ScoreError::new(to, &cause))?;
-    Ok(products.into_iter().map(Scoring::finish).collect())
+Ok([scores, more_scores].concat())
 }
 
-fn write_cells(products: &[Scoring], path: &Path) -> csv::Result<()> {
-    let mut file = csv::Writer::from_path(path)?;
-    file.write_record(["product", "table", "measure", "labels", "counts", "value"])?;
+/// The scores of some releases, and their lines of `cells.csv`.
+fn scored(town: &Town, choices: &Choices, folders: &[PathBuf], also: &mut dyn FnMut(&Diary)) -> Result<(Vec<ProductScore>, Vec<u8>), ScoreError> {
+let Some(folder) = folders.first() else { return Ok(Default::default()) };
+let (products, mut lines) = (count(town, choices, folders, also)?, Vec::new());
+write_cells(&products, &mut lines).map_err(|cause| ScoreError::new(folder, &cause))?;
+Ok((products.into_iter().map(Scoring::finish).collect(), lines))
+}
+
+fn write_cells(products: &[Scoring], lines: &mut Vec<u8>) -> csv::Result<()> {
+let mut file = csv::Writer::from_writer(lines);
     for Scoring { release, tallies, .. } in products {
         for (table, tally) in release.tables.iter().zip(tallies) {
             for figure in &table.figures {
