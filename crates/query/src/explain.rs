@@ -28,7 +28,7 @@ pub struct Offer {
     /// The expected share of published cells, if public data allow a forecast.
     pub shown: Option<f64>,
     /// The expected half of an interval, where the bound on a person's cells is measured after the charge.
-    half_width: Option<f64>,
+    pub(super) half_width: Option<f64>,
 }
 
 /// The prices of a question at several accuracies, and its forecast if there is one.

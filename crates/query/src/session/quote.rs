@@ -86,6 +86,24 @@ impl QuerySession<'_> {
         Ok(Quote { prices, explanation })
     }
 
+    /// For each accuracy, the widest half of an interval that a statement can expect where its people have several cells.
+    ///
+    /// # Errors
+    /// As [`Self::decide`].
+    #[doc(hidden)]
+    pub fn expected_half_widths(&self, sql: &str) -> Result<Vec<(u32, f64)>> {
+        let mut widest = std::collections::BTreeMap::<u32, f64>::new();
+        for planned in self.decide(sql)?.paid_questions() {
+            let figures = self.figures(planned.priced.plan.period)?;
+            for offer in self.planner.menu(planned, figures.as_ref()).offers {
+                let Some(half_width) = offer.half_width else { continue };
+                let known = widest.entry(offer.within.people()).or_default();
+                *known = known.max(half_width);
+            }
+        }
+        Ok(widest.into_iter().collect())
+    }
+
     /// What is due for a decided statement, and how often that could be paid.
     fn price(&self, decision: &Decision) -> Result<Price> {
         let due = Some(self.cost(decision)?.due).filter(|it| *it != Budget::ZERO);
