@@ -78,8 +78,12 @@ fn pages_show_the_population_where_a_release_has_it_and_never_against_customers(
         assert!(spanish.contains("toda la población adulta"), "{path}");
     }
     let page = bea.get(place).body;
-    assert!(page.contains(&format!("\"big\">{value}<")));
-    assert!(page.contains(&format!("Likely range: <strong>{least} to {most}<")));
+    let exact = [&value, &least, &most].map(|it| it.replace(',', "").parse::<i64>().unwrap());
+    let [shown, low, high] = headline(&page);
+    assert!(
+        4 * (shown - exact[0]).abs() <= exact[2] - exact[1] && low <= exact[1] && high >= exact[2]
+    );
+    assert!(high - low <= 2 * (exact[2] - exact[1]));
     assert!(page.contains("Only one of the two months") && !page.contains("id=\"trend\""));
 
     let rows = "/products/present_population/rows.csv?table=district_hour_day_type";
@@ -91,6 +95,13 @@ fn pages_show_the_population_where_a_release_has_it_and_never_against_customers(
     let own = ian.get(rows).body;
     assert!(own.contains("people_weighted") && own.lines().count() == 49 && !own.contains("HS1"));
     assert!(!ian.get(product).body.contains("HS1,") && !ian.get(place).body.contains(&value));
+}
+
+/// The rounded figure that a brief leads with, and the ends of its range.
+fn headline(page: &str) -> [i64; 3] {
+    let after = |start: &str| page.split_once(start).unwrap().1.split('<').next().unwrap();
+    let (low, high) = after("Likely range: <strong>").split_once(" to ").unwrap();
+    [after("\"big\">"), low, high].map(|it| it.replace([',', '*'], "").parse().unwrap())
 }
 
 fn release(served: &Served, month: &str) -> String {
@@ -170,10 +181,10 @@ fn a_page_shows_the_numbers_of_the_release_file(served: &Served) {
     };
     let (now, before, mut bea) = (average("2026-11"), average("2026-10"), served.signed_in("bea"));
     let page = bea.get("/place?code=HS1").body;
-    assert!(
-        page.contains(&format!("\"big\">{now}<"))
-            && page.contains(&format!("<b>+{}<", now - before))
-    );
+    let [shown, low, high] = headline(&page);
+    assert!(4 * (shown - now).abs() <= high - low, "{shown} for {now}");
+    let rise = 100 * (now - before) / before;
+    assert!((rise..=rise + 1).any(|it| page.contains(&format!("<b>{it} % more<"))), "{page}");
     assert!(page.contains("Your releases do not answer: Where do they live?"));
     assert!(page.contains("active phones on an average weekday") && !page.contains("People on an"));
     let mut tom = served.signed_in("tom");

@@ -165,11 +165,11 @@ impl<'page> Shelf<'page> {
         Ok(owned.collect())
     }
 
-/// Whether the table of a cut counts both directions of a pair together.
-pub fn is_two_way(&self, cut: &Cut<'_>) -> Result<bool> {
-let all = self.holder(cut.release).map(|it| it.pools(&cut.release.period)).transpose()?;
-Ok(all.is_some_and(|all| all.tables.get(&cut.table.name).is_some_and(|it| it.both_ways)))
-}
+    /// Whether the table of a cut counts both directions of a pair together.
+    pub fn is_two_way(&self, cut: &Cut<'_>) -> Result<bool> {
+        let all = self.holder(cut.release).map(|it| it.pools(&cut.release.period)).transpose()?;
+        Ok(all.is_some_and(|all| all.tables.get(&cut.table.name).is_some_and(|it| it.both_ways)))
+    }
 
     /// The best cells about a subject: of its first anchor and key with a published number, or else the first with any row.
     pub fn cut<'own>(

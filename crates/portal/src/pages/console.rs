@@ -84,7 +84,15 @@ async fn outcome(visit: &Visit) -> Answer<Outcome> {
         // A download is free only while its answer is stored.
         let is_free = quote.prices.is_empty() || step == "download" && is_stored;
         if !is_free {
-            return Ok(Outcome::Shown("quote", json!(quote)));
+            // Where a person counts in many groups, the interval is wider than the accuracy that is paid for.
+            let sql = sql.to_owned();
+            let widths = service
+                .reading(&asker, move |session, _| session.expected_half_widths(&sql))
+                .await?;
+            let mut quote = json!(quote);
+            quote["widths"] =
+                widths.into_iter().map(|(within, width)| (within.to_string(), width)).collect();
+            return Ok(Outcome::Shown("quote", quote));
         }
     }
     let answered = service.answered(&asker, sql.to_owned()).await?;

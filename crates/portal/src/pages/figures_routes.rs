@@ -3,7 +3,7 @@
 use axum::Router;
 use axum::routing::get;
 
-use super::{api, catalogue, console, downloads, flows, place, product, twin};
+use super::{api, catalogue, console, crowd, downloads, flows, place, product, twin};
 
 pub const TEMPLATES: &[(&str, &str)] = templates![
     "frame",
@@ -23,6 +23,7 @@ pub const TEMPLATES: &[(&str, &str)] = templates![
     "twin",
     "catalogue",
     "console",
+    "crowd",
     "api"
 ];
 
@@ -40,6 +41,7 @@ pub fn routes() -> Router {
         .route("/twin/sample.csv", get(twin::download))
         .route("/catalogue", get(catalogue::show))
         .route("/console", get(console::show).post(console::run))
+        .route("/event", get(crowd::show).post(crowd::ask))
         .route("/docs", get(api::show))
         .route("/docs/", get(api::show))
 }

@@ -174,7 +174,7 @@ fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
     let back = largest.and_then(|top| ends(&|it| it.cell.code == top.to && it.to == top.cell.code));
     // A two-way pair prints one figure in both directions, which is no finding about the way back.
     let is_two_way = shelf.is_two_way(&cut)?;
-let back = back.filter(|_| !is_two_way);
+    let back = back.filter(|_| !is_two_way);
     for (id, flow) in [("largest", largest), ("back", back), ("inside", inside)] {
         brief.figures.extend(flow.map(|it| offer.list(shelf, &cut, (id, Form::Figure), &[it])));
     }

@@ -54,7 +54,8 @@ const TOWN: Size =
     Size { subscribers: 97_000, days: 11, months: 2, seed: 2, market: Market::Luton };
 
 /// What `--subscribers` and `--fixed-prices` start from.
-const REGION: Size = Size { subscribers: 100_000, days: 7, seed: 1, market: Market::Stevenage, ..TOWN };
+const REGION: Size =
+    Size { subscribers: 100_000, days: 7, seed: 1, market: Market::Stevenage, ..TOWN };
 
 /// The size of the folder's demo, or of a new one. A folder of another demo is not touched.
 pub fn claim(demo: &Settings) -> Result<Size> {

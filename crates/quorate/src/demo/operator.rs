@@ -115,11 +115,24 @@ fn world(
     month: i8,
     crowd: f64,
 ) -> World {
-    let (area, events_per_day) = match market { Market::Luton => ("LU", TOWN_EVENTS), Market::Stevenage => ("SG", World::default().events_per_day) };
+    let (area, events_per_day) = match market {
+        Market::Luton => ("LU", TOWN_EVENTS),
+        Market::Stevenage => ("SG", World::default().events_per_day),
+    };
     let (first_day, origin) = (Date::constant(2026, month, 1), area.to_owned());
     // Only in a varied world does anybody go abroad, which the catalogue counts.
     let is_varied = !demo.fixed_prices;
     let visitor = if is_varied { VISITORS } else { Rates::default().visitor };
     let rates = Rates { stadium: 0.0, cup_match: crowd, visitor, ..Rates::default() };
-    World { subscribers, days, first_day, seed, origin, events_per_day, is_varied, rates, ..World::default() }
+    World {
+        subscribers,
+        days,
+        first_day,
+        seed,
+        origin,
+        events_per_day,
+        is_varied,
+        rates,
+        ..World::default()
+    }
 }

@@ -72,7 +72,12 @@ fn answers(served: &Served) -> usize {
 fn released_age_bands_add_up(served: &Served) {
     let tesco =
         row(&mut served.signed_in("bea"), "/audience?youngest=25-34&oldest=35-44", "tesco.com");
-    assert_near(&tesco, "people", count(|it| (25..45).contains(&age(it)) && uses(it, "tesco.com")), NOISE);
+    assert_near(
+        &tesco,
+        "people",
+        count(|it| (25..45).contains(&age(it)) && uses(it, "tesco.com")),
+        NOISE,
+    );
     assert_near(&tesco, "reach_percent", 30.0, 1.5);
     assert_near(&tesco, "index", 131.25, 6.0);
 }

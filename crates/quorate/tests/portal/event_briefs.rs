@@ -116,7 +116,11 @@ fn operator(root: &Path, data: &Path) {
         "numbers = { country = \"GB\" }",
         &format!("keys_dir = \"{}\"", root.join("keys").display()),
     );
-    edit(&settings, "rows = 92, stays = 40, people = 92", "rows = 36500, stays = 36500, people = 36500");
+    edit(
+        &settings,
+        "rows = 92, stays = 40, people = 92",
+        "rows = 36500, stays = 36500, people = 36500",
+    );
     for (usual, own) in [
         ("rho = \"0.0045\"", "rho = \"0.03\""),
         ("rho = \"0.05\"", "rho = \"0.1\""),

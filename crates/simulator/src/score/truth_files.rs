@@ -55,35 +55,44 @@ pub fn score_and_keep_truth(
             let kind = if town.days[usize::from(stay.day)].weekend { "weekend" } else { "weekday" };
             arrivals.add(&[district(stay), kind], diary);
         }
-};
-// Counting takes far longer than drawing the diaries again, so each half of the releases gets a thread.
-let (first, second) = folders.split_at(folders.len().div_ceil(2));
-let (first, second) = std::thread::scope(|scope| {
-let other = scope.spawn(|| scored(town, choices, second, &mut |_| ()));
-(scored(town, choices, first, &mut note), other.join().unwrap_or_else(|cause| std::panic::resume_unwind(cause)))
-});
-let ((scores, cells), (more_scores, more_cells)) = (first?, second?);
-let head = b"product,table,measure,labels,counts,value\n".to_vec();
-std::fs::write(to.join("cells.csv"), [head, cells, more_cells].concat()).map_err(csv::Error::from)
+    };
+    // Counting takes far longer than drawing the diaries again, so each half of the releases gets a thread.
+    let (first, second) = folders.split_at(folders.len().div_ceil(2));
+    let (first, second) = std::thread::scope(|scope| {
+        let other = scope.spawn(|| scored(town, choices, second, &mut |_| ()));
+        (
+            scored(town, choices, first, &mut note),
+            other.join().unwrap_or_else(|cause| std::panic::resume_unwind(cause)),
+        )
+    });
+    let ((scores, cells), (more_scores, more_cells)) = (first?, second?);
+    let head = b"product,table,measure,labels,counts,value\n".to_vec();
+    std::fs::write(to.join("cells.csv"), [head, cells, more_cells].concat())
+        .map_err(csv::Error::from)
         .and_then(|()| {
             crowd.write(&["district", "lad", "age_band", "gender"], &to.join("crowd.csv"))
         })
         .and_then(|()| shared.write(&["district", "also_in"], &to.join("shared.csv")))
         .and_then(|()| arrivals.write(&["district", "day_type"], &to.join("arrivals.csv")))
         .map_err(|cause| ScoreError::new(to, &cause))?;
-Ok([scores, more_scores].concat())
+    Ok([scores, more_scores].concat())
 }
 
 /// The scores of some releases, and their lines of `cells.csv`.
-fn scored(town: &Town, choices: &Choices, folders: &[PathBuf], also: &mut dyn FnMut(&Diary)) -> Result<(Vec<ProductScore>, Vec<u8>), ScoreError> {
-let Some(folder) = folders.first() else { return Ok(Default::default()) };
-let (products, mut lines) = (count(town, choices, folders, also)?, Vec::new());
-write_cells(&products, &mut lines).map_err(|cause| ScoreError::new(folder, &cause))?;
-Ok((products.into_iter().map(Scoring::finish).collect(), lines))
+fn scored(
+    town: &Town,
+    choices: &Choices,
+    folders: &[PathBuf],
+    also: &mut dyn FnMut(&Diary),
+) -> Result<(Vec<ProductScore>, Vec<u8>), ScoreError> {
+    let Some(folder) = folders.first() else { return Ok(Default::default()) };
+    let (products, mut lines) = (count(town, choices, folders, also)?, Vec::new());
+    write_cells(&products, &mut lines).map_err(|cause| ScoreError::new(folder, &cause))?;
+    Ok((products.into_iter().map(Scoring::finish).collect(), lines))
 }
 
 fn write_cells(products: &[Scoring], lines: &mut Vec<u8>) -> csv::Result<()> {
-let mut file = csv::Writer::from_writer(lines);
+    let mut file = csv::Writer::from_writer(lines);
     for Scoring { release, tallies, .. } in products {
         for (table, tally) in release.tables.iter().zip(tallies) {
             for figure in &table.figures {

@@ -65,10 +65,12 @@ pub fn panels(
     };
     let mut panel = blank("catchment_map", Form::Map);
     shelf.add(&mut panel, cut.by, Series { cells: shares, ..shelf.series(0, &cut) });
-// A pool of one place is that place.
-for row in &mut panel.rows {
-if let Some([only]) = own.pools.get(&row.code).map(Vec::as_slice) { *row = shelf.label(Dimension::District, only); }
-}
+    // A pool of one place is that place.
+    for row in &mut panel.rows {
+        if let Some([only]) = own.pools.get(&row.code).map(Vec::as_slice) {
+            *row = shelf.label(Dimension::District, only);
+        }
+    }
     panel.more = map.shown(&shelf.visit.portal.gazetteer);
     panel.more["core"] = json!({
         "share": Cell::percentage("", Some(reached)), "is_reached": reached.value >= PRIMARY, "rows": core.len(),

@@ -69,9 +69,9 @@ fn as_shares(
             &subjects[series.subject],
         )?;
         let total = total.as_ref().and_then(|it| it.cells.first()).filter(|_| !series.is_wider);
-if [Dimension::AgeBand, Dimension::GenderPlus].iter().any(|it| question.by.contains(it)) {
-series.cells.iter_mut().for_each(keep_unshared_error);
-}
+        if [Dimension::AgeBand, Dimension::GenderPlus].iter().any(|it| question.by.contains(it)) {
+            series.cells.iter_mut().for_each(keep_unshared_error);
+        }
         let Some(whole) = Partition::new(&series.cells, total) else { return Ok(None) };
         if subjects.len() == 1 {
             let returning = whole
@@ -97,10 +97,10 @@ series.cells.iter_mut().for_each(keep_unshared_error);
 
 /// What the method misses of all ages and genders alike cancels in their shares.
 fn keep_unshared_error(cell: &mut Cell) {
-if let Some(value) = cell.value {
-let error = (value - cell.lo).hypot(UNSHARED_ERROR * value);
-(cell.lo, cell.hi, cell.range) = ((value - error).max(0.0), value + error, None);
-}
+    if let Some(value) = cell.value {
+        let error = (value - cell.lo).hypot(UNSHARED_ERROR * value);
+        (cell.lo, cell.hi, cell.range) = ((value - error).max(0.0), value + error, None);
+    }
 }
 
 fn add_index(percentage: &mut Cell, base: &Partition<'_>) {

@@ -66,6 +66,7 @@ const PAGES: &[(&str, &str, Need)] = &[
     ("/products", "/products", Reader),
     ("/catalogue", "/catalogue", Reader),
     ("/console", "/console", Form),
+    ("/event", "/event", Question),
     ("/twin", "/twin", Twin),
     ("/twin/sample.csv", "?/twin/sample.csv", Twin),
     ("/products/{product}", "/products/residents", Table),
