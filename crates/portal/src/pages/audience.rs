@@ -7,6 +7,7 @@
 //! Everything here is calculated from published numbers, so it spends no budget of its own.
 
 pub mod joint;
+mod menu;
 mod question;
 pub mod ranking;
 pub mod released;

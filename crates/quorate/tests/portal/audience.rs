@@ -11,7 +11,7 @@ use crate::served::{Browser, MARKUP, PASSWORD, SERVE, Served, edit, encoded, run
 const PEOPLE: u32 = 16_800;
 
 /// Five standard deviations at the accuracy that is asked for: a 95 % interval would fail by chance.
-const NOISE: f64 = 50.0;
+const NOISE: f64 = 130.0;
 
 const fn is_woman(who: u32) -> bool {
     who.is_multiple_of(2)
@@ -84,26 +84,29 @@ fn released_age_bands_add_up(served: &Served) {
 
 fn a_crossing_is_priced_and_then_free(served: &Served) {
     let [mut ada, mut bea] = ["ada", "bea"].map(|it| served.signed_in(it));
-    let address = "/audience?youngest=25-34&oldest=25-34&gender=F&ask=time&within=20";
+    let address = "/audience?youngest=25-34&oldest=25-34&gender=F&within=50";
     let form = [
         ("youngest", "25-34"),
         ("oldest", "25-34"),
         ("gender", "F"),
-        ("ask", "time"),
-        ("within", "20"),
+        
+        ("within", "50"),
     ];
     let page = ada.get(address).body;
     assert!(page.contains("Ask at this price"), "{page}");
     assert!(bea.get(address).body.contains("needs an analyst"));
     assert_eq!((bea.submit("/audience", &form).status, answers(served)), (403, 0));
-    assert_eq!(ada.submit("/audience", &form).status, 303);
+    let sent = ada.submit("/audience", &form);
+    assert_eq!(sent.status, 303, "{}", sent.body);
     let (paid, tesco) = (answers(served), row(&mut ada, address, "tesco.com"));
     assert_near(&tesco, "people", count(|it| is_young_woman(it) && uses(it, "tesco.com")), NOISE);
-    assert_near(&tesco, "reach_percent", 60.0, 5.0);
-    assert_near(&tesco, "index", 262.5, 25.0);
-    assert_near(&tesco, "minutes_per_user", 10.0, 2.0);
+    assert_near(&tesco, "reach_percent", 60.0, 14.0);
+    assert_near(&tesco, "index", 262.5, 60.0);
     assert_eq!(row(&mut ada, address, "bbc.co.uk")["reach_percent"], "", "all of them use it");
     assert_eq!((row(&mut ada, address, "tesco.com"), answers(served)), (tesco, paid));
+
+    let sent = ada.submit("/audience", &[("gender", "F"), ("ask", "time"), ("within", "50")]);
+    assert_near(&row(&mut ada, sent.header("location"), "bbc.co.uk"), "minutes_per_user", 10.0, 1.5);
 }
 
 fn joint_reach_counts_each_person_once(served: &Served) {
@@ -112,7 +115,7 @@ fn joint_reach_counts_each_person_once(served: &Served) {
         let mut browser = served.signed_in(user);
         let sent = browser.submit(
             "/audience/joint",
-            &[("site1", "Tesco"), ("with.sainsburys.co.uk", "on"), ("within", "20")],
+            &[("site1", "Tesco"), ("with.sainsburys.co.uk", "on"), ("within", "50")],
         );
         assert_eq!(sent.status, 303, "{}", sent.body);
         let used =
@@ -197,7 +200,7 @@ fn write_raw(folder: &Path) {
             .zip(["tesco.com", "sainsburys.co.uk", "bbc.co.uk"])
             .filter(|(_, site)| uses(who, site))
         {
-            let seconds = if is_young_woman(who) { 600 } else { 180 };
+            let seconds = if is_woman(who) { 600 } else { 180 };
             web +=
                 &format!("s{who},{},www.{site},{seconds}\n", 1_791_220_200_000 + 3_600_000 * hour);
         }

@@ -13,6 +13,7 @@ use publication::{Period, Ratio};
 use serde_json::{Value, json};
 use server::Asker;
 
+use super::menu::{self, Menu};
 use super::target::Target;
 use super::{Row, cell, floor, reach, released};
 use crate::brief::Shelf;
@@ -20,18 +21,13 @@ use crate::page::{Answer, Refusal};
 use crate::pages::{console, shown};
 use crate::visit::Visit;
 
-/// The accuracy that is suggested is the best that leaves budget for so many questions like it.
-const QUESTIONS_LEFT: u64 = 10;
-
 /// What one `SELECT` counts.
 #[derive(Clone, Copy)]
 pub enum Part {
     /// The audience's web users.
     Base,
     People,
-    Minutes,
-    Visits,
-    /// The first two of everybody, where no release has them.
+    /// The same two of everybody, where no release has them.
     AllBase,
     AllPeople,
 }
@@ -41,18 +37,8 @@ impl Part {
         match self {
             Self::Base => "base",
             Self::People => "people",
-            Self::Minutes => "minutes",
-            Self::Visits => "visits",
             Self::AllBase => "base of everybody",
             Self::AllPeople => "people of everybody",
-        }
-    }
-
-    const fn aggregate(self) -> &'static str {
-        match self {
-            Self::Minutes => "SUM(minutes)",
-            Self::Visits => "COUNT(*)",
-            _ => "COUNT(DISTINCT subscriber_id)",
         }
     }
 }
@@ -66,17 +52,21 @@ pub enum Rows {
     By(&'static str),
 }
 
-/// `SELECT`s with the columns `part`, `code` and `n`.
+/// `SELECT`s with the columns `part`, `code` and `people`, and perhaps `minutes` and `visits`.
 pub struct Statement {
-    selects: Vec<String>,
+    /// The first two columns of each, and its text from `FROM` on.
+    selects: Vec<[String; 2]>,
+    pub has_time: bool,
+    /// How many groups its ranking has, to which a forecast's share refers.
+    pub groups: Option<u32>,
     audience: Vec<String>,
     /// The condition for the days of the page's release, so that both count the same days.
     pub days: Option<String>,
     is_weighted: bool,
 }
 
-/// The published numbers of an answer, by part and by code.
-type Numbers = BTreeMap<String, BTreeMap<String, Ratio>>;
+/// The published numbers of an answer, by part, code and column.
+type Numbers = BTreeMap<String, BTreeMap<String, BTreeMap<&'static str, Ratio>>>;
 
 pub struct Counts {
     /// With their intervals: shares rest on these.
@@ -122,6 +112,8 @@ impl Statement {
             target.conditions(&[]).iter().map(|(key, codes)| one_of(key.name(), codes)).collect();
         let mut statement = Self {
             selects: Vec::new(),
+            has_time: false,
+            groups: None,
             audience,
             days,
             is_weighted: release.is_some_and(shown::is_weighted),
@@ -145,12 +137,18 @@ impl Statement {
             Rows::Total(code) => (format!("'{code}'"), String::new()),
             Rows::By(column) => (column.to_owned(), format!("\nGROUP BY {column}")),
         };
-        let (name, aggregate) = (part.name(), part.aggregate());
-        self.selects.push(format!("SELECT '{name}' AS part, {code} AS code, {aggregate} AS n FROM visit{join}{filter}{groups}"));
+        self.selects.push([
+            format!("'{}' AS part, {code} AS code", part.name()),
+            format!("FROM visit{join}{filter}{groups}"),
+        ]);
     }
 
     fn sql(&self) -> String {
-        self.selects.join("\nUNION ALL\n")
+        let time = if self.has_time { ", SUM(minutes) AS minutes, COUNT(*) AS visits" } else { "" };
+        let select = |[keys, rest]: &[String; 2]| {
+            format!("SELECT {keys}, COUNT(DISTINCT subscriber_id) AS people{time}\n{rest}")
+        };
+        self.selects.iter().map(select).collect::<Vec<_>>().join("\nUNION ALL\n")
     }
 
     /// Asks at the accuracy of the form, which charges it and stores the answer.
@@ -178,11 +176,10 @@ impl Statement {
     async fn priced(&self, visit: &Visit) -> Answer<Outcome> {
         let (service, asker) = (visit.portal.service, console::asker(visit)?);
         let prices = service.quote(&asker, self.sql()).await?.prices;
-        // The most accurate comes first, so whatever precedes a stored answer would improve on it.
-        let (better, stored) =
-            prices.split_at(prices.iter().position(|it| it.rho.is_none()).unwrap_or(prices.len()));
+        // The most accurate comes first.
+        let stored = prices.iter().find(|it| it.rho.is_none());
         let mut counts = None;
-        if prices.is_empty() || !stored.is_empty() {
+        if prices.is_empty() || stored.is_some() {
             let within = stored
                 .first()
                 .and_then(|it| it.within)
@@ -196,11 +193,10 @@ impl Statement {
             });
         }
         let remaining = service.reading(&asker, |session, _| session.remaining()).await?;
-        let affordable: Vec<_> = better.iter().filter(|it| it.times != Some(0)).collect();
-        let suggested =
-            affordable.iter().find(|it| it.times >= Some(QUESTIONS_LEFT)).or(affordable.last());
+        let prices = if self.has_time { menu::for_sums(&prices) } else { prices };
+let Menu { prices, suggested } = Menu::of(&prices, self.groups);
         let offer = json!({
-            "prices": affordable, "suggested": suggested, "stored": stored.first(), "budget": remaining.of, "sql": self.sql(),
+            "prices": prices, "suggested": suggested, "groups": self.groups, "has_time": self.has_time, "budget": remaining.of, "sql": self.sql(),
             "purposes": service.agreement(&asker.user).map(|it| it.purposes),
         });
         Ok(Outcome { offer, counts })
@@ -209,22 +205,26 @@ impl Statement {
     async fn numbers(&self, visit: &Visit, asker: &Asker) -> Answer<Numbers> {
         let mut numbers = Numbers::new();
         for batch in visit.portal.service.answered(asker, self.sql()).await?.rows {
-            read(&batch?, &mut numbers)?;
+            let (batch, time) =
+                (batch?, ["minutes", "visits"].into_iter().filter(|_| self.has_time));
+            time.chain(["people"]).try_for_each(|measure| read(&batch, measure, &mut numbers))?;
         }
         Ok(numbers)
     }
 }
 
-fn read(batch: &RecordBatch, numbers: &mut Numbers) -> Result<()> {
+fn read(batch: &RecordBatch, measure: &'static str, numbers: &mut Numbers) -> Result<()> {
     let column = |name: &str, kind: &DataType| {
         let own = batch.schema().index_of(name).and_then(|at| cast(batch.column(at), kind));
         own.map_err(|cause| Error::fault_from(Code::F20, cause))
     };
     let texts = |name| column(name, &DataType::Utf8).map(|it| it.as_string::<i32>().clone());
-    let amounts =
-        |name| column(name, &DataType::Float64).map(|it| it.as_primitive::<Float64Type>().clone());
+    let amounts = |end| {
+        column(&format!("{measure}{end}"), &DataType::Float64)
+            .map(|it| it.as_primitive::<Float64Type>().clone())
+    };
     let (parts, codes, values, lows, highs) =
-        (texts("part")?, texts("code")?, amounts("n")?, amounts("n_lo")?, amounts("n_hi")?);
+        (texts("part")?, texts("code")?, amounts("")?, amounts("_lo")?, amounts("_hi")?);
     for row in (0..batch.num_rows()).filter(|it| values.is_valid(*it) && codes.is_valid(*it)) {
         // A lower bound has no upper end.
         let hi = if highs.is_valid(row) { highs.value(row) } else { f64::INFINITY };
@@ -232,7 +232,9 @@ fn read(batch: &RecordBatch, numbers: &mut Numbers) -> Result<()> {
         numbers
             .entry(parts.value(row).to_owned())
             .or_default()
-            .insert(codes.value(row).to_owned(), number);
+            .entry(codes.value(row).to_owned())
+            .or_default()
+            .insert(measure, number);
     }
     Ok(())
 }
@@ -240,15 +242,17 @@ fn read(batch: &RecordBatch, numbers: &mut Numbers) -> Result<()> {
 impl Counts {
     /// A row for each published group of `people`, with its reach in `base`.
     pub fn rows(&self, visit: &Visit, people: Part, base: Part) -> Vec<Row> {
-        let number = |part: Part, code: &str| self.customers.get(part.name())?.get(code).copied();
-        let row = |(code, printed): (&String, &Ratio)| {
-            let users = number(people, code)?;
-            let per_user = |part| number(part, code)?.over(users).map(cell);
+        let number = |part: Part, code: &str, measure| {
+            self.customers.get(part.name())?.get(code)?.get(measure).copied()
+        };
+        let row = |(code, printed): (&String, &BTreeMap<&str, Ratio>)| {
+            let users = number(people, code, "people")?;
+            let per_user = |measure| number(people, code, measure)?.over(users).map(cell);
             Some(Row {
-                people: Some(cell(*printed)),
-                reach: number(base, "").and_then(|all| reach(users, all, floor(visit))),
-                minutes: per_user(Part::Minutes),
-                visits: per_user(Part::Visits),
+                people: printed.get("people").copied().map(cell),
+                reach: number(base, "", "people").and_then(|all| reach(users, all, floor(visit))),
+                minutes: per_user("minutes"),
+                visits: per_user("visits"),
                 ..Row::of(visit, code)
             })
         };

@@ -14,6 +14,7 @@ use super::question::{Counts, Part, Rows, Statement, one_of};
 use super::target::Target;
 use super::{Draft, Row, compare, released};
 use crate::brief::Shelf;
+use crate::cells::Cell;
 use crate::page::Answer;
 use crate::pages::{shown, site};
 use crate::visit::{Visit, Visiting};
@@ -22,6 +23,10 @@ use crate::visit::{Visit, Visiting};
 const CATEGORIES: &str = "*";
 
 const ORDERS: [&str; 3] = ["reach", "index", "minutes"];
+
+/// How many of everybody's largest sites a question may be about. Each person counts in fewer cells of a short list,
+/// so the same price publishes smaller groups.
+const LENGTHS: [&str; 4] = ["10", "50", "200", "all"];
 
 /// How many sites of its category stand beside a site.
 const RIVALS: usize = 5;
@@ -33,7 +38,7 @@ pub async fn show(Extension(visit): Visiting, method: Method) -> Answer<Response
 fn draft(shelf: &Shelf<'_>, target: &Target) -> Result<Draft> {
     let (visit, partner) = (shelf.visit, &shelf.source.partner);
     let sites = visit.portal.service.run().policy.sites.sites.iter().filter(|it| !it.sensitive);
-    let categories: BTreeSet<&str> = sites.map(|it| it.category.as_str()).collect();
+    let categories: BTreeSet<&str> = sites.clone().map(|it| it.category.as_str()).collect();
     let chosen = if partner.authority.is_some() { CATEGORIES } else { visit.field("category") };
     let (by, category) = (
         if chosen == CATEGORIES { Dimension::Category } else { Dimension::Site },
@@ -46,19 +51,26 @@ fn draft(shelf: &Shelf<'_>, target: &Target) -> Result<Draft> {
         list.retain(|it| category.is_none_or(|own| it.category == *own));
     }
     let asks = shown::chosen(&["", "people", "time"], visit.field("ask"), "");
+    rank(&mut everybody, "");
+    let is_shorter = |it: &&str| it.parse().ok().is_none_or(|own: usize| own < everybody.len());
+    let lengths: Vec<&str> = LENGTHS.into_iter().rev().filter(is_shorter).collect();
+    let length = shown::chosen(&lengths, visit.field("top"), "50");
     let statement = (rows.is_empty() || !asks.is_empty()).then(|| {
-        let (mut statement, condition) =
-            (Statement::new(shelf, target), category.map(|it| one_of("category", &[it])));
-        let mut parts = vec![Part::People];
-        if asks == "time" {
-            parts.extend([Part::Minutes, Part::Visits]);
-        }
+        let (groups, condition) = if let Ok(most) = length.parse() {
+            let largest: Vec<&str> =
+                everybody.iter().take(most).map(|it| it.code.as_str()).collect();
+            (most, Some(one_of(by.name(), &largest)))
+        } else if let Some(own) = category {
+            (sites.filter(|it| it.category == *own).count(), Some(one_of("category", &[own])))
+        } else {
+            (if by == Dimension::Site { sites.count() } else { categories.len() }, None)
+        };
+        let mut statement = Statement::new(shelf, target);
+        (statement.has_time, statement.groups) = (asks == "time", groups.try_into().ok());
+        statement.add(Part::People, Rows::By(by.name()), condition.as_ref());
         if everybody.is_empty() && !target.is_everybody() && partner.places.is_none() {
             statement.add(Part::AllBase, Rows::Total(""), None);
-            parts.push(Part::AllPeople);
-        }
-        for part in parts {
-            statement.add(part, Rows::By(by.name()), condition.as_ref());
+            statement.add(Part::AllPeople, Rows::By(by.name()), condition.as_ref());
         }
         statement
     });
@@ -66,10 +78,15 @@ fn draft(shelf: &Shelf<'_>, target: &Target) -> Result<Draft> {
     Ok(Draft {
         template: "audience.html",
         path: "/audience",
-        fields: [("category", chosen), ("order", order), ("ask", asks)]
-            .map(|(name, value)| (name, value.to_owned()))
-            .into(),
-        values: json!({ "by": by.name(), "category": category, "categories": categories, "order": order, "orders": ORDERS, "asks": asks }),
+        fields: [
+            ("category", chosen),
+            ("order", order),
+            ("ask", asks),
+            ("top", visit.field("top")),
+        ]
+        .map(|(name, value)| (name, value.to_owned()))
+        .into(),
+        values: json!({ "by": by.name(), "category": category, "categories": categories, "order": order, "orders": ORDERS, "asks": asks, "length": length, "lengths": lengths }),
         rows,
         everybody,
         statement,
@@ -86,7 +103,7 @@ fn finish(visit: &Visit, draft: &mut Draft, counts: Option<&Counts>) {
     if draft.values["target"]["is_everybody"] == true {
         draft.rows.iter_mut().for_each(|it| it.index = None);
     }
-    rank(&mut draft.rows, visit.field("order"));
+    rank(&mut draft.rows, shown::chosen(&ORDERS, visit.field("order"), ""));
     // A large site can be hidden to protect a small group, and a ranking without it would mislead.
     let listed: BTreeSet<&str> = draft.rows.iter().map(|it| it.code.as_str()).collect();
     rank(&mut draft.everybody, "");
@@ -101,13 +118,17 @@ fn finish(visit: &Visit, draft: &mut Draft, counts: Option<&Counts>) {
 
 /// Puts the largest first, and those that lack the figure last, by their people.
 fn rank(rows: &mut [Row], order: &str) {
+    let value = |cell: &Option<Cell>| cell.as_ref().and_then(|it| it.value);
+    let reach_per_person = rows.iter().find_map(|it| Some(value(&it.reach)? / value(&it.people)?));
     let size = |row: &Row| {
         let figure = match order {
-            "index" => &row.index,
-            "minutes" => &row.minutes,
-            _ => &row.people,
+            // The reach of the very largest may be withheld, and they still belong on top.
+            "reach" => value(&row.reach).or_else(|| Some(value(&row.people)? * reach_per_person?)),
+            "index" => value(&row.index),
+            "minutes" => value(&row.minutes),
+            _ => None,
         };
-        [figure, &row.people].map(|it| it.as_ref().and_then(|it| it.value))
+        [figure, value(&row.people)]
     };
     rows.sort_by(|one, other| {
         size(other).partial_cmp(&size(one)).unwrap_or(std::cmp::Ordering::Equal)
