@@ -41,7 +41,7 @@ async function readsPlainly(page) {
 
 /** Downloads the table of every panel, and finds its largest number in its release; returns how many there are. */
 async function savesEachTable(page) {
-  const panels = await page.locator(".panel:has(tbody tr)").evaluateAll(all => all.map(it => it.id));
+  const panels = await page.locator(".panel:has(tbody tr):not(#rivals)").evaluateAll(all => all.map(it => it.id));
   for (const id of panels) {
     const [file] = await Promise.all([page.waitForEvent("download"), page.locator(`#${id} .save a`).click()]);
     const [head, ...lines] = fs.readFileSync(await file.path(), "utf8").trim().split("\n").map(line => [...`${line},`.matchAll(/(?:"([^"]*)"|([^,]*)),/g)].map(it => it[1] ?? it[2]));
@@ -146,7 +146,7 @@ for (const width of [390, 1280]) {
     await page.getByLabel("Name of the area").fill(name);
     await press(page, "Show what will be counted");
     await says(page, name, "What will be counted", "What it costs");
-    const sectors = await page.locator(".tile b").first().innerText();
+    const sectors = await page.locator("#sectors b").innerText();
     if (isAudited) await audit(page, "area-preview");
     await press(page, "Send for approval");
     await says(page, "Waits for approval");

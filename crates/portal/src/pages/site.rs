@@ -96,7 +96,7 @@ fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
     lacking.dedup();
     let panels = answers.into_iter().filter_map(|it| it.1).chain(shelf.trend(&cuts)?).collect();
     let values = json!({
-        "kind": "site", "path": "/site", "own": ["domain", domain], "vs": typed, "lacking": lacking,
+        "vs": typed, "lacking": lacking,
         "subjects": subjects.iter().map(|it| &it.label).collect::<Vec<_>>(), "changes": changes(shelf, &cuts)?,
         "category": site.category, "rivals": super::audience::ranking::rivals(shelf, &sites)?,
     });

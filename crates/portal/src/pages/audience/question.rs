@@ -181,7 +181,6 @@ impl Statement {
         let mut counts = None;
         if prices.is_empty() || stored.is_some() {
             let within = stored
-                .first()
                 .and_then(|it| it.within)
                 .map(|it| it.to_string().parse())
                 .transpose()?;
