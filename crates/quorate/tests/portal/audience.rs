@@ -85,13 +85,7 @@ fn released_age_bands_add_up(served: &Served) {
 fn a_crossing_is_priced_and_then_free(served: &Served) {
     let [mut ada, mut bea] = ["ada", "bea"].map(|it| served.signed_in(it));
     let address = "/audience?youngest=25-34&oldest=25-34&gender=F&within=50";
-    let form = [
-        ("youngest", "25-34"),
-        ("oldest", "25-34"),
-        ("gender", "F"),
-        
-        ("within", "50"),
-    ];
+    let form = [("youngest", "25-34"), ("oldest", "25-34"), ("gender", "F"), ("within", "50")];
     let page = ada.get(address).body;
     assert!(page.contains("Ask at this price"), "{page}");
     assert!(bea.get(address).body.contains("needs an analyst"));
@@ -106,7 +100,12 @@ fn a_crossing_is_priced_and_then_free(served: &Served) {
     assert_eq!((row(&mut ada, address, "tesco.com"), answers(served)), (tesco, paid));
 
     let sent = ada.submit("/audience", &[("gender", "F"), ("ask", "time"), ("within", "50")]);
-    assert_near(&row(&mut ada, sent.header("location"), "bbc.co.uk"), "minutes_per_user", 10.0, 1.5);
+    assert_near(
+        &row(&mut ada, sent.header("location"), "bbc.co.uk"),
+        "minutes_per_user",
+        10.0,
+        1.5,
+    );
 }
 
 fn joint_reach_counts_each_person_once(served: &Served) {

@@ -21,8 +21,11 @@ pub struct Menu<'quote> {
 impl<'quote> Menu<'quote> {
     /// The affordable prices that improve on any stored answer, for a question with so many groups.
     pub fn of(quoted: &'quote [Price], groups: Option<u32>) -> Self {
-        let affordable = quoted.iter().take_while(|it| it.rho.is_some()).filter(|it| it.times != Some(0));
-        let shows_any = |it: &&Price| it.shown.zip(groups).is_none_or(|(share, all)| share * f64::from(all) >= 0.5);
+        let affordable =
+            quoted.iter().take_while(|it| it.rho.is_some()).filter(|it| it.times != Some(0));
+        let shows_any = |it: &&Price| {
+            it.shown.zip(groups).is_none_or(|(share, all)| share * f64::from(all) >= 0.5)
+        };
         let mut prices: Vec<&Price> = affordable.clone().filter(shows_any).collect();
         let mut modest = prices.iter().filter(|it| it.times >= Some(TIMES_LEFT));
         let enough = modest.clone().rfind(|it| it.shown >= Some(SHOWN_ENOUGH));
@@ -38,7 +41,8 @@ impl<'quote> Menu<'quote> {
 /// The same prices with the forecast for minutes and visits: that for people at a tenth of the accuracy.
 pub fn for_sums(quoted: &[Price]) -> Vec<Price> {
     let for_sum = |price: &Price| {
-        let coarser = quoted.iter().find(|it| it.within == price.within.map(|own| SUM_FACTOR * own));
+        let coarser =
+            quoted.iter().find(|it| it.within == price.within.map(|own| SUM_FACTOR * own));
         let own = coarser.or(price.rho.is_none().then_some(price))?;
         Some(Price { threshold: own.threshold, shown: own.shown, ..price.clone() })
     };
@@ -52,8 +56,18 @@ mod tests {
     #[test]
     fn nobody_is_led_to_pay_for_an_empty_or_a_needlessly_exact_answer() {
         let quote = |shown: [f64; 5]| {
-            let price = |((within, times), shown)| Price { within: Some(within), threshold: None, shown: Some(shown), rho: Some("1".to_owned()), times: Some(times) };
-            [(50, 0), (100, 1), (200, 4), (500, 30), (1_000, 120)].into_iter().zip(shown).map(price).collect::<Vec<_>>()
+            let price = |((within, times), shown)| Price {
+                within: Some(within),
+                threshold: None,
+                shown: Some(shown),
+                rho: Some("1".to_owned()),
+                times: Some(times),
+            };
+            [(50, 0), (100, 1), (200, 4), (500, 30), (1_000, 120)]
+                .into_iter()
+                .zip(shown)
+                .map(price)
+                .collect::<Vec<_>>()
         };
         for (quoted, offered, suggested) in [
             (quote([1.0, 0.8, 0.4, 0.1, 0.0]), 3, Some(200)),
@@ -62,7 +76,10 @@ mod tests {
             (for_sums(&quote([1.0, 0.8, 0.4, 0.1, 0.0])), 1, None),
         ] {
             let menu = Menu::of(&quoted, Some(50));
-            assert_eq!((menu.prices.len(), menu.suggested.and_then(|it| it.within)), (offered, suggested));
+            assert_eq!(
+                (menu.prices.len(), menu.suggested.and_then(|it| it.within)),
+                (offered, suggested)
+            );
         }
     }
 }

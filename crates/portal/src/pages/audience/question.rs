@@ -180,10 +180,8 @@ impl Statement {
         let stored = prices.iter().find(|it| it.rho.is_none());
         let mut counts = None;
         if prices.is_empty() || stored.is_some() {
-            let within = stored
-                .and_then(|it| it.within)
-                .map(|it| it.to_string().parse())
-                .transpose()?;
+            let within =
+                stored.and_then(|it| it.within).map(|it| it.to_string().parse()).transpose()?;
             let plain = Asker { within, ..asker.clone() };
             let printed = Asker { ranges: true, weighted: self.is_weighted, ..plain.clone() };
             counts = Some(Counts {
@@ -193,7 +191,7 @@ impl Statement {
         }
         let remaining = service.reading(&asker, |session, _| session.remaining()).await?;
         let prices = if self.has_time { menu::for_sums(&prices) } else { prices };
-let Menu { prices, suggested } = Menu::of(&prices, self.groups);
+        let Menu { prices, suggested } = Menu::of(&prices, self.groups);
         let offer = json!({
             "prices": prices, "suggested": suggested, "groups": self.groups, "has_time": self.has_time, "budget": remaining.of, "sql": self.sql(),
             "purposes": service.agreement(&asker.user).map(|it| it.purposes),

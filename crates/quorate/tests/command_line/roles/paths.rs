@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 use std::fs;
 
 use super::model::Need::{
-    self, Catalog, Constant, File, Files, Form, Health, Held, Never, Nothing, Office, Question,
-    Reader, Table, Twin,
+    self, Briefs, Catalog, Constant, File, Files, Form, Health, Held, Never, Nothing, Office,
+    Question, Reader, Table, Twin,
 };
 use super::scene::Scene;
 
@@ -82,6 +82,16 @@ const PAGES: &[(&str, &str, Need)] = &[
     ("/inbox", "/inbox", Office),
     ("/evidence", "?/evidence", Office),
     ("/decide", "/decide?step=policy", Office),
+    ("/agreements", "/agreements", Office),
+    ("/event-briefs", "/event-briefs", Briefs),
+    ("/event-briefs/{id}", "?/event-briefs/absent", Briefs),
+    // No partner here adds clients; `portal/resale.rs` has one that does.
+    ("/clients", "/clients", Never),
+    ("/clients/terms", "/clients/terms", Never),
+    ("/clients/use", "/clients/use", Never),
+    ("/clients/{client}", "/clients/absent", Never),
+    ("/brand", "/brand", Never),
+    ("/brand/logo", "/brand/logo", Never),
     ("/budget", "/budget", Office),
     ("/requests", "/requests", Office),
     ("/policy", "/policy", Office),
