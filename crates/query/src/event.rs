@@ -6,6 +6,7 @@ mod authority;
 mod questions;
 mod report;
 mod request;
+mod weights;
 
 pub use authority::{approve_brief, request_brief};
 pub use report::EventReport;

@@ -12,8 +12,17 @@ use super::request::{EventRequest, districts_around};
 use crate::released::authority::AuthorityLimit;
 
 /// The only keys of a report that an authority gets, so that a new one stays away from it.
-const KEYS: [&str; 8] =
-    ["day", "ordinary_day", "hours", "counts", "attendance", "crowd_by_hour", "origins", "names"];
+const KEYS: [&str; 9] = [
+    "day",
+    "ordinary_day",
+    "hours",
+    "counts",
+    "attendance",
+    "has_outage",
+    "crowd_by_hour",
+    "origins",
+    "names",
+];
 
 /// Hands a request to the officers, with the districts and the accuracy that the policy gives its venue. Returns its id.
 ///

@@ -12,7 +12,9 @@ use publication::{Period, Ratio};
 use serde_json::Value;
 
 use super::request::EventRequest;
+use super::weights::HomeWeights;
 use crate::catalog::Database;
+use crate::notices::{Caution, Notices};
 use crate::planner::Decision;
 use crate::session::QuerySession;
 use crate::snapshot_cache::SnapshotCache;
@@ -42,6 +44,8 @@ pub struct EventQuestions<'run> {
     pub charged: Budget,
     /// The ids of their answers.
     pub answers: BTreeSet<String>,
+    /// Whether masts had failed, or were shut, in the places and hours of any of them.
+    pub has_outage: bool,
 }
 
 impl<'run> EventQuestions<'run> {
@@ -60,6 +64,7 @@ impl<'run> EventQuestions<'run> {
             user: None,
             charged: Budget::ZERO,
             answers: BTreeSet::new(),
+            has_outage: false,
         })
     }
 
@@ -70,6 +75,9 @@ impl<'run> EventQuestions<'run> {
         let event = self.request;
         let (hours, around) = (event.each_hour(), event.hours_around());
         let mut needed = vec![self.decide(None, &self.anywhere(&[]), event.coarser())?];
+        if event.is_weighted {
+            needed.push(self.decide(Some(HOMES), &self.living_elsewhere(), event.coarser())?);
+        }
         let mut details = vec![(HOURS, self.anywhere(&around))];
         for by in [None, Some(HOURS)] {
             needed.push(self.decide(by, &self.anywhere(&hours), event.within)?);
@@ -78,8 +86,9 @@ impl<'run> EventQuestions<'run> {
             for by in [None, Some(HOURS)] {
                 needed.push(self.decide(by, &self.at_venue(day, &hours), event.within)?);
             }
+            needed.extend(self.decide(Some(HOMES), &self.at_venue(day, &hours), event.within).ok());
             let profile = [AGES, GENDERS].into_iter().filter(|_| event.has_profile);
-            details.extend(profile.chain([HOMES]).map(|by| (by, self.at_venue(day, &hours))));
+            details.extend(profile.map(|by| (by, self.at_venue(day, &hours))));
             details.push((HOURS, self.at_venue(day, &around)));
         }
         needed.extend(details.iter().filter_map(|(by, conditions)| {
@@ -113,18 +122,26 @@ impl<'run> EventQuestions<'run> {
         self.people(by, &self.anywhere(hours), within)
     }
 
-    /// The adults for whom a customer at the event stands, or 1 without weights. One answer is read twice, and paid once.
-    pub fn weight(&mut self) -> Result<Option<f64>> {
-        let event = self.request;
-        if !event.is_weighted {
-            return Ok(Some(1.0));
+    /// The weights of those who live beyond the venue's districts; none if they are too few. One answer is read twice, and paid once.
+    ///
+    /// The people at the venue would not do: most of them live there, and are no part of the crowd that came.
+    pub fn weights(&mut self) -> Result<Option<HomeWeights>> {
+        if !self.request.is_weighted {
+            return Ok(Some(HomeWeights::of_customers()));
         }
-        let conditions = self.at_venue(event.day, &event.each_hour());
+        let (conditions, within) = (self.living_elsewhere(), self.request.coarser());
         self.session.weighted = true;
-        let adults = self.people(None, &conditions, event.within)?.remove("");
+        let adults = self.people(Some(HOMES), &conditions, within)?;
         self.session.weighted = false;
-        let customers = self.people(None, &conditions, event.within)?.remove("");
-        Ok(adults.zip(customers).map(|(adults, customers)| adults.value / customers.value))
+        Ok(HomeWeights::new(&adults, &self.people(Some(HOMES), &conditions, within)?))
+    }
+
+    fn living_elsewhere(&self) -> Vec<String> {
+        let EventRequest { day, districts, .. } = self.request;
+        vec![
+            format!("p.day = DATE '{day}'"),
+            format!("s.district NOT IN ({})", literals(districts)),
+        ]
     }
 
     fn at_venue(&self, day: Date, hours: &[u8]) -> Vec<String> {
@@ -165,7 +182,9 @@ impl<'run> EventQuestions<'run> {
         within: Within,
     ) -> Result<Groups> {
         let decision = self.decide(by, conditions, within)?;
-        let answer = self.session.answer(&decision)?;
+        let mut notices = Notices::default();
+        let answer = self.session.answer_and_tell(&decision, &mut notices)?;
+        self.has_outage |= notices.cautions.iter().any(|(kind, _)| *kind == Caution::Outage);
         for paid in &answer.paid {
             self.answers.insert(paid.id.clone());
             self.charged = self.charged.saturating_add(paid.charged);

@@ -30,6 +30,8 @@ pub struct EventReport {
     /// Those whose phones were seen.
     seen: Option<Ratio>,
     attendance: Option<Ratio>,
+    /// Whether masts around the venue had failed, or are shut, on either day.
+    has_outage: bool,
     /// The active phones of each hour.
     build_up: Groups,
     /// The people of each hour that was asked about, seen or not; none where no crowd stands out.
@@ -92,24 +94,29 @@ impl EventReport {
         let (hours, around, floor) =
             (event.each_hour(), event.hours_around(), f64::from(policy.floor.people()));
         let is_clear = |people: &Ratio| people.lo >= floor;
-        let Some(weight) = questions.weight()? else { return Ok(()) };
+        let Some(weights) = questions.weights()? else { return Ok(()) };
         let Some(seen) = questions.excess(None, &hours, event.within)?.remove("").filter(is_clear)
         else {
             return Ok(());
         };
-        self.seen = Some(seen.times(weight).rounded(0));
+        self.has_outage = questions.has_outage;
+        self.seen = Some(seen.times(weights.of_crowd(seen.value, &Groups::new())).rounded(0));
         let mut active = questions.excess(Some(HOURS), &hours, event.within)?;
         let Some(at_venue) = sightings(event, seen, &active) else { return Ok(()) };
         let Some((usual, mut active_anywhere)) = ordinary_use(questions)? else { return Ok(()) };
         let Some(crowd) = usual.crowd(at_venue) else { return Ok(()) };
-        self.attendance = Some(crowd.times(weight).rounded(0));
 
         // An attendance that was paid for is told, even if the budget or the customer record allows nothing more.
         let mut left_out = |name: &str, cause: Error| {
             let why = if cause.is_for_clients() { cause.what() } else { cause.code().as_str() };
             self.left_out.push(format!("{name} are left out: {why}"));
         };
-        let coarser = event.coarser();
+        let origins = questions.excess(Some(HOMES), &hours, event.within);
+        let mut origins = origins.map_err(|cause| left_out("origins", cause)).unwrap_or_default();
+        origins.retain(|_, people| is_clear(people));
+        let weight = weights.of_crowd(seen.value, &origins);
+        [self.seen, self.attendance] = [seen, crowd].map(|it| Some(it.times(weight).rounded(0)));
+        let (coarser, for_each_seen) = (event.coarser(), crowd.times(1.0 / seen.value));
         if !around.is_empty() {
             let within = network_accuracy(usual.customers, coarser);
             let asked = questions.excess(Some(HOURS), &around, coarser).and_then(|more| {
@@ -134,9 +141,12 @@ impl EventReport {
         let mut detail = |name: &str, by: &str| {
             let groups =
                 questions.excess(Some(by), &hours, coarser).map_err(|cause| left_out(name, cause));
-            all_scaled(groups.unwrap_or_default(), crowd.times(1.0 / seen.value))
+            all_scaled(groups.unwrap_or_default(), for_each_seen)
         };
-        self.origins = detail("origins", HOMES);
+        for (home, people) in origins {
+            let adults = scaled(people, for_each_seen.times(weights.of_home(&home) / weight));
+            self.origins.extend(adults.map(|it| (home, it)));
+        }
         if event.has_profile {
             (self.ages, self.genders) = (detail("ages", AGES), detail("genders", GENDERS));
         }
@@ -170,6 +180,10 @@ impl EventReport {
         )];
         lines.extend(self.attendance.map(|people| line("Attendance", people)));
         lines.extend(self.seen.map(|people| line("Seen by the network", people)));
+        lines.extend(self.has_outage.then(|| {
+            "Some masts there had failed, or are shut: whoever used only those is missing."
+                .to_owned()
+        }));
         if self.seen.is_none() {
             lines.push("No crowd stands out from the ordinary day and the noise.".to_owned());
         } else if self.attendance.is_none() {

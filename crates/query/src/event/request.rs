@@ -59,7 +59,7 @@ impl EventRequest {
             .collect()
     }
 
-    /// The accuracy of everything but the attendance, at a quarter of the price or less.
+    /// The accuracy of everything but attendance and origins, at a quarter of the price or less.
     pub(super) fn coarser(&self) -> Within {
         coarser(self.within)
     }

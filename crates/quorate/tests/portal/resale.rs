@@ -22,7 +22,7 @@ pub fn a_partner_sells_a_part_of_its_agreement_under_its_own_name(served: &Serve
     let mut rival = served.signed_in("ian");
     assert!(propose(&mut rival, "Shop", "HS1").body.contains("does not lie wholly within"));
     assert!(propose(&mut seller, "Shop", "Atlantis").body.contains("is not one of your places"));
-    assert_eq!(propose(&mut seller, "Shop", "hs9").header("location"), SHOP);
+    assert_eq!(propose(&mut seller, "Shop", "hs1").header("location"), SHOP);
     assert_eq!(seller.submit(SHOP, &[("step", "password")]).status, 403, "before the approval");
     let other = propose(&mut seller, &format!("=\"{MARKUP}"), "").header("location").to_owned();
 
@@ -59,13 +59,13 @@ pub fn a_partner_sells_a_part_of_its_agreement_under_its_own_name(served: &Serve
     assert_eq!(brand(&mut seller, LOGO).status, 303);
     assert_eq!(client.get("/brand/logo").bytes, LOGO);
     assert_eq!(rival.get("/brand/logo").status, 404);
-    let page = client.get("/place?code=HS9&month=2026-10").body;
+    let page = client.get("/place?code=HS1&month=2026-10").body;
     assert!(
         page.contains("Prepared by =Isle &amp; Co") && page.contains("Release presence-2026-10"),
         "{page}"
     );
-    let cells = workbook(&client.get("/place?code=HS9&month=2026-10&workbook=yes"));
-    assert!(cells.contains(&"HS9".into()) && !cells.contains(&"HS1".into()));
+    let cells = workbook(&client.get("/place?code=HS1&month=2026-10&workbook=yes"));
+    assert!(cells.contains(&"HS1".into()) && !cells.contains(&"HS9".into()));
     let rows = client.get("/products/presence/rows.csv?table=district_hour_day_type&month=2026-10&hour=18&day_type=weekday").body;
     let people =
         rows.lines().next().unwrap().split(',').zip(rows.lines().nth(1).unwrap().split(','));
@@ -79,7 +79,7 @@ pub fn a_partner_sells_a_part_of_its_agreement_under_its_own_name(served: &Serve
     assert!(bill.ends_with(",town.shop,Shop,1,1,0,1\n"), "{bill}");
     assert_eq!(rival.get("/clients/use").body.lines().count(), 1);
     assert_eq!(seller.submit(SHOP, &[("step", "end")]).status, 303);
-    assert_eq!(client.get("/place?code=HS9").status, 403);
+    assert_eq!(client.get("/place?code=HS1").status, 403);
     assert_eq!(seller.get("/clients/use").body, bill, "an ended client is still billed");
 }
 
