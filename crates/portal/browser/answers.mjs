@@ -5,14 +5,13 @@
 import assert from "node:assert/strict";
 import fs from "node:fs";
 import path from "node:path";
-import { audit, drawn, faults, launch, press, says, signIn, step, visitor } from "./browser.mjs";
+import { audit, drawn, faults, isRounded, launch, press, says, signIn, step, visitor } from "./browser.mjs";
 import { Instance, MONTHS, PASSWORD, freePort } from "./instance.mjs";
 
 const [, program, folder] = process.argv.slice(2), instance = new Instance(program, folder), month = MONTHS[1];
 instance.simulate();
 const port = await freePort(), stop = await instance.serve(port), browser = await launch();
 const arrive = async (name, options) => signIn(await visitor(browser, `http://127.0.0.1:${port}`, options), name);
-const number = it => Number(it).toLocaleString("en");
 const files = new Map(), rowsOf = release => files.get(release) ?? files.set(release, instance.rows(release)).get(release);
 const released = (product, keys) => rowsOf(`${product}-${month}`).find(row => Object.entries(keys).every(([key, code]) => row[key] === code));
 
@@ -20,13 +19,17 @@ async function search(page, text, result) {
   await page.getByRole("searchbox", { name: "Place, area or website" }).fill(text);
   await press(page, "Search");
   await press(page, result, "main");
+  // questions.mjs tests the view of a place's visitors.
+  if (await page.getByRole("link", { name: "Everybody here" }).count()) await press(page, "Everybody here");
 }
 
 /** The answer is that of the release's population, with its range, and needs no scrolling. */
 async function answers(page, row, measure, at = 0) {
-  const [value, lo, hi] = ["", "_range_lo", "_range_hi"].map(end => number(row[`${measure}_weighted${end}`]));
+  const [value, lo, hi] = ["", "_range_lo", "_range_hi"].map(end => Number(row[`${measure}_weighted${end}`]));
   const said = page.locator(".hero [data-say]").nth(at), box = await said.locator(".note strong").boundingBox();
-  assert.deepEqual(await said.locator(".big, .note strong").allInnerTexts(), [value, `${lo} to ${hi}`]);
+  const [figure, range] = await said.locator(".big, .note strong").allInnerTexts(), [least, most] = range.replaceAll(",", "").split(" to ");
+  isRounded(figure, value, lo, hi);
+  assert(least <= lo && most >= hi && most - least <= 2 * (hi - lo), `${range} for ${lo} to ${hi}`);
   assert(box.y + box.height < page.viewportSize().height, `the range is at ${box.y} pixels`);
 }
 
@@ -47,11 +50,13 @@ async function savesEachTable(page) {
     const [head, ...lines] = fs.readFileSync(await file.path(), "utf8").trim().split("\n").map(line => [...`${line},`.matchAll(/(?:"([^"]*)"|([^,]*)),/g)].map(it => it[1] ?? it[2]));
     const column = head[head.indexOf("range_low") - 1], rows = lines.map(it => Object.fromEntries(head.map((name, at) => [name, it[at]])));
     const saved = rows.reduce((one, other) => Number(other[column]) > Number(one[column]) ? other : one), isShare = column.endsWith("_percent");
-    if (!saved[column]) continue;
-    const measure = column === "trips" ? "rows" : column.replace("_percent", ""), keys = head.filter(it => it in rowsOf(saved.release)[0] && ![measure, "status", "index"].includes(it) && saved[it]);
+    // Sums over purposes and lengths are in no release.
+    if (!saved[column] || ["purposes", "lengths"].includes(id)) continue;
+    const measure = { trips: "rows", trips_a_day: "average_day" }[column] ?? column.replace("_percent", ""), keys = head.filter(it => it in rowsOf(saved.release)[0] && ![measure, "status", "index"].includes(it) && saved[it]);
     const value = row => isShare ? 100 * row[measure] : Number(row[saved.counts === "population" ? `${measure}_weighted` : measure]);
     assert(rowsOf(saved.release).some(row => keys.every(it => row[it] === saved[it]) && Math.abs(value(row) - saved[column]) < 0.051), `${id}: ${JSON.stringify(saved)}`);
-    assert((await page.locator(`#${id}`).textContent()).includes(isShare ? saved[column] : number(saved[column])), `${id} shows ${saved[column]}`);
+    const shown = (await page.locator(`#${id} tbody td`).allTextContents()).map(it => parseFloat(it.replaceAll(",", ""))).filter(Number.isFinite);
+    isRounded(String(Math.max(...shown)), saved[column], saved.range_low, saved.range_high || saved.interval_high);
   }
   return panels.length;
 }
@@ -85,7 +90,7 @@ for (const width of [390, 1280]) {
 
   await step(`${width} px: the first page`, () => check("start"));
 
-  await step(`${width} px: a place in two clicks`, async () => {
+  await step(`${width} px: everybody in a place`, async () => {
     await search(page, "Bolton", /^BL1/);
     await answers(page, present("BL1", 18), "average_day");
     await says(page, "When are they here?", "Where do they live?", "How old are they?", "How long do they stay?", "How often do they come?", "Which websites do they use?", "from month to month");
@@ -120,7 +125,7 @@ for (const width of [390, 1280]) {
     await press(page, "Flows", "nav");
     await press(page, "Trips between local authorities");
     const pairs = rowsOf(`trips-${month}`).filter(it => it.level === "flow" && Number(it.people_weighted));
-    const measure = pairs.every(it => Number(it.rows_weighted)) ? "rows" : "people", size = it => Number(it[`${measure}_weighted`]);
+    const measure = 2 * pairs.filter(it => Number(it.rows_weighted)).length >= pairs.length ? "rows" : "people", size = it => Number(it[`${measure}_weighted`]);
     await answers(page, pairs.filter(it => it.origin_lad !== it.destination_lad).reduce((one, other) => size(other) > size(one) ? other : one), measure);
     const tables = await check("flows");
     await pansAndZooms(page, page.locator("#flows .map"));

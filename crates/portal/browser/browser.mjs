@@ -79,6 +79,12 @@ export async function says(page, ...texts) {
   for (const text of texts) assert(shown.includes(text), `${page.url()} lacks "${text}":\n${shown.slice(0, 600)}`);
 }
 
+/** The first number of a text is a figure, rounded no further than its range allows. */
+export function isRounded(text, value, lo, hi) {
+  const shown = Number(text.replaceAll(",", "").match(/[\d.]+/)[0]);
+  assert(Math.abs(shown - value) <= (hi - lo) / 4 + 0.051, `${text} for ${value} (${lo} to ${hi})`);
+}
+
 /** Waits until every map is drawn, and every chart at its present width. */
 export async function drawn(page) {
   await page.waitForFunction(() => !document.querySelector("[data-map]:not([data-ready])")

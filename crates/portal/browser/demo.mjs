@@ -43,7 +43,7 @@ for (const [language, width] of [["en", 1280], ["es", 390]]) {
     }
     for (const sight of ["match", "zone"]) {
       await enter(words[sight]);
-      assert(await page.locator("main td").count() > 0 && await page.locator("[role=alert]").count() === 0, sight);
+      assert(await page.locator("main :is(td, form.card)").count() > 0 && await page.locator("[role=alert]").count() === 0, sight);
       await check(sight);
     }
   });

@@ -52,7 +52,7 @@ export const questions = {
 
   // Can I order a new cut, and learn beforehand whether it will be usable?
   async S4(demo) {
-    await runStatement(demo, "SELECT district, COUNT(DISTINCT subscriber_id) AS people FROM subscriber\nWHERE gender_plus = 'F+' AND age_band IN ('18-24', '25-34') GROUP BY district");
+    await runStatement(demo, "SELECT district, COUNT(DISTINCT subscriber_id) AS people FROM subscriber\nWHERE gender = 'F' AND age_band IN ('18-24', '25-34') GROUP BY district");
     const { page } = demo, offer = page.locator("form tr", { hasText: "± 200 people" });
     const expected = (await demo.figure(offer.locator("td").last())).value;
     await demo.check("prices");

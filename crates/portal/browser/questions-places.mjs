@@ -37,15 +37,18 @@ async function choose(page, label, value) {
 async function askedFromPage(page, link, column) {
   await press(page, link);
   await press(page, "Run or show prices");
-  await page.getByLabel("± 500 people").check();
+  await page.getByLabel("± 200 people").check();
   await press(page, "Ask at this price");
   const rows = rowsOf((await download(page, "Download the answer")).buffer);
   return rows.map(it => ({ ...it, value: Number(it[column]), lo: Number(it[`${column}_lo`]), hi: Number(it[`${column}_hi`]) }));
 }
 
-function trueVisits(demo, first, last) {
+/** The true visits of the weeks from some Mondays, on the days that the chart publishes in all of them. */
+async function trueVisits(demo, ...mondays) {
   const days = ["operator-september", "operator"].flatMap(it => demo.truth("footfall", "district_day", "rows", { present_in: PLACE }, it));
-  return sum(days.filter(it => it.labels.day >= first && it.labels.day <= last));
+  const columns = await demo.page.locator("#week tbody tr").evaluateAll(rows => rows.map(row => [...row.querySelectorAll("td")].map(it => "value" in it.dataset)));
+  const isCounted = (day, monday) => columns[(new Date(day) - new Date(monday)) / 86_400_000]?.slice(0, mondays.length).every(Boolean);
+  return mondays.map(monday => sum(days.filter(it => isCounted(it.labels.day, monday))));
 }
 
 const trueHours = (demo, present_in, day_type) => demo.truth("footfall", "district_hour_day_type", "average_day", { present_in, day_type });
@@ -84,16 +87,16 @@ export const questions = {
   // How many came last week, against the week before and the same week last year?
   async T1(demo) {
     const page = await openPlace(demo), { figure, holds } = demo;
-    const [now, before] = [trueVisits(demo, "2026-10-05", "2026-10-11"), trueVisits(demo, "2026-09-28", "2026-10-04")];
+    const [now, before] = await trueVisits(demo, "2026-10-05", "2026-09-28");
     const headline = async () => ({ ...await figure(page.locator(".hero .note strong")), value: (await figure(page.locator(".big"))).value });
     await says(page, "week from Monday 5 October 2026", "Wednesday 7 October 2026 brought about");
     assert((await page.locator(".findings li").first().boundingBox()).y < 800, "a finding is on the first screen");
-    const found = `visits ${holds(await headline(), now)}; % more ${holds(await figure(tile(page, "the week before")), 100 * (now / before - 1))}`;
+    const found = `visits ${holds(await headline(), ...await trueVisits(demo, "2026-10-05"))}; % more ${holds(await figure(tile(page, "the week before")), 100 * (now / before - 1))}`;
     await demo.check("visitors");
     await demo.picture("place", page.locator(".heading"), page.locator(".chapter").first());
     await choose(page, "Week from", "2026-09-28");
     assert.match(await tile(page, "the week before").innerText(), /No clear change/);
-    return { found: `${found}; the week before ${holds(await headline(), before)}`, lacks: "last year, which the demo does not load" };
+    return { found: `${found}; the week before ${holds(await headline(), ...await trueVisits(demo, "2026-09-28"))}`, lacks: "last year, which the demo does not load" };
   },
 
   // Which days and hours are busiest, and how large is the evening economy?
@@ -152,10 +155,10 @@ export const questions = {
       found.push(`${site} weekday hours ${demo.holds(await demo.figure(cell(page, "spans", "Weekday, 09:00", at)), real)}`);
     }
     // Single hours of a weekend have too few people for a release.
-    const arrivals = await askedFromPage(page, "Count the arrivals", "arrivals_in_month");
+    const arrivals = await askedFromPage(page, "Count the arrivals", "weekend_arrivals");
     for (const site of sites) {
       const isOwn = it => it.district === site && it.day_type === "weekend";
-      found.push(`${site} weekend arrivals ${demo.holds(arrivals.find(isOwn), sum(demo.truthFile("arrivals.csv").filter(isOwn)))}`);
+      found.push(`${site} weekend arrivals ${demo.holds(arrivals.find(it => it.district === site), sum(demo.truthFile("arrivals.csv").filter(isOwn)))}`);
     }
     return found.join("; ");
   },

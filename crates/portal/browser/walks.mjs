@@ -8,14 +8,13 @@ import { once } from "node:events";
 import fs from "node:fs";
 import path from "node:path";
 import Provider from "oidc-provider";
-import { audit, audited, download, faults, launch, measure, press, says, signIn, step, visitor } from "./browser.mjs";
+import { audit, audited, download, faults, isRounded, launch, measure, press, says, signIn, step, visitor } from "./browser.mjs";
 import { Instance, MONTHS, PASSWORD, districts, freePort, sectors } from "./instance.mjs";
 
 const [root, program, twinProgram, folder] = process.argv.slice(2);
 const [before, month] = MONTHS, instance = new Instance(program, folder), inFolder = name => path.join(folder, name);
 const [port, providerPort] = [await freePort(), await freePort()];
 const [origin, issuer] = [`http://127.0.0.1:${port}`, `http://localhost:${providerPort}`];
-const number = it => Number(it).toLocaleString("en");
 
 // The first month is published. The second waits for officers, and is a fifth busier.
 const leeds = districts(root).filter(it => /^LS\d$/.test(it.code));
@@ -76,6 +75,9 @@ await step("Officer: approves the agreement and the plan, reviews the held value
   await decide(olu, "Publish", "Publish", "the values are plausible");
 });
 
+const showsAverage = async (locator, row) =>
+  isRounded(await locator.first().innerText(), row.average_day, row.average_day_range_lo ?? row.average_day_lo, row.average_day_range_hi ?? row.average_day_hi);
+
 await step("Buyer: how many at 18:00, against last month, from where, in two clicks", async () => {
   await bea.goto("/");
   await bea.getByLabel("Place, area or website").fill("Leeds");
@@ -83,21 +85,22 @@ await step("Buyer: how many at 18:00, against last month, from where, in two cli
   await audit(bea, "places");
   await press(bea, /Leeds/, "main .results");
   const [now, then] = [month, before].map(it => instance.published(it, "LS1", 18));
-  await says(bea, "LS1, Leeds", `${number(now.average_day_lo)} to ${number(now.average_day_hi)}`, "Where do they live?");
+  await says(bea, "LS1, Leeds", "Likely range", "Where do they live?");
   await bea.getByText("Whole files, citation and licence").click();
   await says(bea, "Open Government Licence", "How it was made safe");
-  const shown = (await bea.locator(".big, .tile b").allInnerTexts()).slice(0, 2);
-  const change = (now.average_day - then.average_day).toLocaleString("en", { signDisplay: "exceptZero" }).replace("-", "−");
-  assert.deepEqual(shown, [number(now.average_day), change]);
+  await showsAverage(bea.locator(".big"), now);
+  const [least, most] = (await bea.locator(".tile dd").first().innerText()).replaceAll("−", "-").match(/(\S+) to (\S+)/).slice(1).map(Number);
+  const change = 100 * (now.average_day / then.average_day - 1);
+  assert(least <= change && change <= most, `${change} % is not from ${least} to ${most}`);
   const origin = instance.rows(`present_population-${month}`).find(it => it.present_in === "LS1" && it.daypart === "16-20" && it.area === "LS");
-  assert.equal((await bea.locator("#homes tbody tr").first().innerText()).split(/\s+/).slice(0, 3).join(" "), `LS, Leeds ${number(origin.average_day)}`);
+  await showsAverage(bea.locator("#homes tbody tr", { hasText: "LS, Leeds" }).locator(".number"), origin);
   await audit(bea, "place");
 });
 
 await step("Buyer: slider, map, table, downloads and the twin's sample", async () => {
   await bea.getByRole("slider").press("ArrowLeft");
   await bea.getByRole("heading", { name: "How many at 17:00?" }).waitFor();
-  assert.equal(await bea.locator(".big").first().innerText(), number(instance.published(month, "LS1", 17).average_day));
+  await showsAverage(bea.locator(".big"), instance.published(month, "LS1", 17));
   await Promise.all([bea.waitForEvent("load"), bea.locator("#hours .chart a rect").nth(17).click()]);
   assert.equal((await download(bea, /Download the table.*When are they here/)).buffer.toString().trim().split("\n").length, 1 + 48);
   await bea.getByText("Whole files, citation and licence").click();
@@ -144,7 +147,8 @@ await step("Buyer: without script, at 390 pixels", async () => {
   await press(page, /Leeds/, "main .results");
   await page.getByRole("slider").press("ArrowLeft");
   await press(page, "Update");
-  await says(page, "How many at 17:00?", `17:00\t${number(instance.published(month, "LS1", 17).average_day)} `);
+  await says(page, "How many at 17:00?");
+  await showsAverage(page.locator("#hours .chosen .number"), instance.published(month, "LS1", 17));
 });
 
 await step("Buyer: a place at 400 kbit/s with 400 ms of latency", async () => {

@@ -19,6 +19,9 @@ const UNSHARED_ERROR: f64 = 0.05;
 /// Whose phones happen to be seen differs too: by up to so many times the root of a figure.
 const CHANCE_ROOTS: f64 = 4.0;
 
+/// Those who make a change, such as a crowd, are seen better or worse than the usual people. That alters its size, and never its sign.
+const ERROR_OF_CHANGE: f64 = 0.2;
+
 impl Change {
     /// The difference of two published cells, whose noise is independent; `None` unless both are published.
     ///
@@ -35,7 +38,11 @@ impl Change {
         };
         // Rounded up, so the range is never too narrow.
         let (value, half) = (new - old, noise.hypot(method).ceil());
-        Some(Self { before: old, value, lo: (value - half).max(-old), hi: value + half })
+        let (mut lo, mut hi) = (value - half, value + half);
+        if is_inferred && (lo > 0.0 || hi < 0.0) {
+            (lo, hi) = (lo - ERROR_OF_CHANGE * lo.abs(), hi + ERROR_OF_CHANGE * hi.abs());
+        }
+        Some(Self { before: old, value, lo: lo.max(-old), hi })
     }
 
     /// Whether one place clearly has more than another. Two places do not share the method's error as two months do.

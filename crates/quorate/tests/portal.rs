@@ -16,6 +16,8 @@ mod event_briefs;
 mod resale;
 #[path = "portal/served.rs"]
 mod served;
+#[path = "portal/visitors.rs"]
+mod visitors;
 
 use std::collections::BTreeMap;
 

@@ -88,7 +88,12 @@ fn spans(shelf: &Shelf<'_>, subjects: &[Subject]) -> Result<Option<Panel>> {
             sums.extend(SPANS.map(|(name, span)| {
                 let is_inside =
                     |it: &&Cell| span.clone().any(|hour| it.code.parse() == Ok(hour % 24));
-                Cell::sum(&format!("{day_type}_{name}"), hours.iter().filter(is_inside))
+                let inside = || hours.iter().filter(is_inside);
+                let stand_in =
+                    hidden_hour(&hours).filter(|_| inside().any(|it| it.value.is_some()));
+                let filled = inside()
+                    .map(|it| stand_in.as_ref().filter(|_| it.value.is_none()).unwrap_or(it));
+                Cell::sum(&format!("{day_type}_{name}"), filled)
             }));
         }
         (cut.at, cut.cells) = (Vec::new(), sums);
@@ -100,4 +105,14 @@ fn spans(shelf: &Shelf<'_>, subjects: &[Subject]) -> Result<Option<Panel>> {
     }
     panel.retain(|it| it.value.is_some());
     Ok(Some(panel))
+}
+
+/// What stands for a hidden hour in a sum: between nobody and the quietest published hour. Most hours of a night are hidden.
+fn hidden_hour(hours: &[Cell]) -> Option<Cell> {
+    let quietest = hours
+        .iter()
+        .filter_map(Cell::ranged)
+        .min_by(|one, other| one.value.total_cmp(&other.value))?;
+    let half = Cell::computed("", Some(publication::Ratio::exact(quietest.value / 2.0)), 0);
+    Some(Cell { range: Some((0.0, Some(quietest.hi))), ..half })
 }

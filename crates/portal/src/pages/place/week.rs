@@ -169,8 +169,8 @@ fn compare(before: &[Cell], now: &[Cell]) -> Option<Comparison> {
     let (old, new): (Vec<&Cell>, Vec<&Cell>) = both().unzip();
     let daily =
         both().filter_map(|(old, new)| Some((new.code.clone(), Change::between(old, new)?)));
-    // The largest of seven changes passes its own range by chance too often; 1.4 times that range allows for seven tries.
-    let clear = daily.filter(|(_, it)| it.value.abs() > 1.4 * (it.hi - it.value));
+    // The largest of seven changes passes its own range by chance too often, so its range must keep a quarter of it.
+    let clear = daily.filter(|(_, it)| it.lo.max(-it.hi) > it.value.abs() / 4.0);
     Some(Comparison {
         days: old.len(),
         change: Change::between(&Cell::sum("", old), &Cell::sum("", new))?,

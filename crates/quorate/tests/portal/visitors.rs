@@ -1,0 +1,128 @@
+//! A place's week against the one before, which lies in two months, and against that of the year before.
+
+use std::fmt::Write;
+use std::fs;
+use std::path::Path;
+
+use jiff::ToSpan;
+use jiff::civil::{Date, date};
+use tempfile::TempDir;
+
+use crate::served::{PASSWORD, SERVE, Served, edit, run};
+
+const POLICY: &str = r#"product = "footfall"
+purpose = "retail"
+[[family]]
+rows = ["present_in"]
+contribution_bound = 1
+quality_rho = "0.01"
+delta = "1e-12"
+tables = [{ name = "district", rho = "0.01", rows_rho = "0.02", average_day_rho = "0.04" }]
+[[family]]
+rows = ["present_in", "day"]
+contribution_bound = 12
+quality_rho = "0.01"
+delta = "1e-12"
+tables = [{ name = "district_day", rho = "0.05", rows_rho = "0.3" }]
+"#;
+
+#[test]
+fn a_week_meets_the_one_before_and_last_years_within_an_agreement() {
+    let folder = TempDir::new().unwrap();
+    let data = folder.path().join("data");
+    run(folder.path(), "init data --fixed-prices", "");
+    let keys = format!("keys_dir = \"{}\"", folder.path().join("keys").display());
+    edit(&data.join("quorate.toml"), "numbers = { country = \"GB\" }", &keys);
+    let policy = data.join("policy/policy.toml");
+    edit(&policy, "rho = \"0.05\"", "rho = \"0.5\"");
+    edit(&policy, "coverage = []", "coverage = [\"HS\"]");
+    edit(&policy, "web_audience", "footfall");
+    fs::write(data.join("policy/footfall.toml"), POLICY).unwrap();
+    for (first, days) in [(date(2025, 10, 6), 7), (date(2026, 9, 28), 3), (date(2026, 10, 1), 11)] {
+        write_days(&folder.path().join(first.to_string()), first, days);
+        run(&data, &format!("ingest ../{first}"), "");
+        run(
+            &data,
+            &format!("release run footfall --partial --period {}", first.strftime("%Y-%m")),
+            "",
+        );
+    }
+    for (name, terms) in [
+        ("all", "--from 2025-01"),
+        ("late", "--from 2026-10"),
+        ("isle", "--from 2025-01 --areas HS9"),
+    ] {
+        run(
+            &data,
+            &format!(
+                "partner add {name} --kind commercial --purpose retail --products footfall {terms}"
+            ),
+            "",
+        );
+        run(
+            &data,
+            &format!("user add {name}-buyer --role buyer --partner {name} --password-stdin"),
+            PASSWORD,
+        );
+    }
+    let served = Served::serving(folder, data, SERVE);
+    let page =
+        |user: &str, query: &str| served.signed_in(user).get(&format!("/place?{query}")).body;
+
+    let newest = page("all-buyer", "code=HS1");
+    let [_, low, high] = crate::headline(&newest);
+    assert!((low..=high).contains(&(7 * 1_200)), "{low} to {high}");
+    for (title, rise) in [("the week before", 25..=42), ("the same week last year", 80..=120)] {
+        let says = |percent| newest.contains(&format!("{title}</dt><dd><b>{percent} % more<"));
+        assert!(rise.into_iter().any(says), "{title}: {newest}");
+    }
+    let saved = page("all-buyer", "code=HS1&week=2026-09-28&csv=week");
+    assert_eq!(
+        ["footfall-2026-09", "footfall-2026-10"].map(|it| saved.matches(it).count()),
+        [3, 4],
+        "{saved}"
+    );
+
+    let late = page("late-buyer", "code=HS1&week=2026-09-28");
+    assert!(
+        late.contains("(on 4 of 7 days)")
+            && !late.contains("last year")
+            && !late.contains("Footfall (September"),
+        "{late}"
+    );
+    let elsewhere = page("isle-buyer", "code=HS1&view=visitors");
+    assert!(
+        elsewhere.contains("Not in your releases") && !elsewhere.contains("data-value"),
+        "{elsewhere}"
+    );
+}
+
+/// 1,200 people live in HS2. Half spend each midday in HS1 in 2025, three quarters in 2026, and all from 5 October.
+fn write_days(folder: &Path, first: Date, days: usize) {
+    fs::create_dir_all(folder.join("events")).unwrap();
+    let mut customers = "subscriber_id,account_id,gender,birth_year,postcode,start_date,end_date,user_is_holder,opt_out,consent_vas,sim_role\n".to_owned();
+    for who in 0..1_200 {
+        writeln!(customers, "sim-{who},a{who},F,1980,HS2 0AA,2020-01-01,,true,false,true,phone")
+            .unwrap();
+    }
+    for day in first.series(1.day()).take(days) {
+        let visitors =
+            [date(2026, 1, 1), date(2026, 10, 5)].iter().filter(|it| day >= **it).count() * 300
+                + 600;
+        let midnight = format!("{day}T00:00:00Z").parse::<jiff::Timestamp>().unwrap().as_millisecond();
+        let mut events = "subscriber_id,event_time,cell_id,mcc\n".to_owned();
+        for who in 0..1_200 {
+            for hour in [1, 3].into_iter().chain(6..23) {
+                let cell = if who < visitors && (10..15).contains(&hour) { "town" } else { "home" };
+                writeln!(events, "sim-{who},{},{cell},1", midnight + hour * 3_600_000).unwrap();
+            }
+        }
+        fs::write(folder.join(format!("events/{day}.csv")), events).unwrap();
+    }
+    let cells = "cell_id,latitude,longitude,valid_date_start,valid_date_end\ntown,58.2120,-6.3830,2020-01-01,\nhome,58.3300,-6.3300,2020-01-01,\n";
+    for (name, text) in
+        [("customers.csv", customers.as_str()), ("cells.csv", cells), ("_SUCCESS", "")]
+    {
+        fs::write(folder.join(name), text).unwrap();
+    }
+}
