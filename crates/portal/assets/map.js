@@ -118,7 +118,7 @@
     const { chosen, counted, covered } = places(own), zones = data.zones.flatMap(it => zone(own, it)), lines = flows(own);
     const drawn = data.drawn.map(ring => ring.map(flipped)), sketched = sketching?.sketch(map) ?? [];
     L.polygon(drawn, { className: "sketch", interactive: false }).addTo(map);
-    names(own);
+    if (land.towns.length || !box.dataset.streets) names(own);
     const isOfZones = drawn.length || data.zones.some(it => !it.link) || !counted.length;
     const framed = [[sketched, 0.5], [lines, data.lines.length < 12 ? 0.4 : 0.12], data.is_catchment ? [[...chosen, ...zones, ...counted], 0.08] : [chosen, 0.6], [isOfZones ? [...zones, ...drawn.flat()] : [], drawn.length ? 0.2 : 0.8], [counted, 0.02], [covered, 0]];
     const [corners, margin] = framed.find(it => it[0].length) ?? [[[0, 0]], 0], kept = views.get(box.id);

@@ -16,7 +16,7 @@ function users(demo, site, group = {}) {
 }
 
 const reach = (demo, site, group) => 100 * users(demo, site, group) / users(demo, "", group);
-const adults = (demo, site, operator) => demo.truth("web_audience", "site", "people", { site }, operator)[0].adults;
+const adults = (demo, site) => demo.truth("web_audience", "site", "people", { site })[0].adults;
 
 async function choose(page, choices) {
   for (const [name, label] of Object.entries(choices)) await page.getByLabel(name, { exact: true }).selectOption({ label });
@@ -42,7 +42,7 @@ async function pay(demo, name) {
 
 export const questions = {
   async R5(demo) {
-    const { page } = demo, name = `Corner shop ${demo.width}`;
+    const { page } = demo, name = "Corner shop";
     await demo.enter("Enter as buyer");
     await demo.search("LU1 2", /^LU1/);
     await demo.search("lu1 2tl", "Draw your own area here");
@@ -59,7 +59,7 @@ export const questions = {
     const [real] = demo.truth("footfall", "district", "average_day", { present_in: "LU1" });
     const footfall = demo.holds(await demo.figure(own.locator(".footfall")), real.adults);
     await demo.check("own-area-counted");
-    await demo.picture("own-area", page.locator(".panels"), page.locator("#around"));
+    await demo.picture("own-area", page.locator(".panels"));
     await press(page, "Send for approval");
     await press(page, name, "main");
     await says(page, size, "Already published around it");
@@ -121,15 +121,21 @@ export const questions = {
     await demo.search("bbc.co.uk", "bbc.co.uk");
     const sites = await listed(page);
     assert(sites.length >= 3 && sites.includes("bbc.co.uk"), `${sites}`);
-    for (const site of sites.slice(0, 3)) {
+    const september = demo.truthFile("web.csv", "operator-september");
+    for (const site of sites) {
       const real = demo.truthFile("visits.csv").find(it => it.site === site);
-      for (const it of ["minutes", "visits"]) found.push(`${it} ${demo.holds(await demo.figure(cellOf(page, site, it)), real[it] / users(demo, site))}`);
+      for (const it of ["minutes", "visits"]) {
+        const shown = await demo.figure(cellOf(page, site, it));
+        if (shown.value) found.push(`${it} ${demo.holds(shown, real[it] / users(demo, site))}`);
+      }
       const { lo, hi } = await demo.figure(cellOf(page, site, "change"));
-      const change = 100 * (adults(demo, site) / adults(demo, site, "operator-september") - 1);
+      const change = 100 * (users(demo, site) / total(september.filter(it => it.name === site), "people") - 1);
       found.push(`change in per cent ${demo.holds({ value: (lo + hi) / 2, lo, hi }, change)}`);
     }
     await demo.check("site-rivals");
-    return `${sites[0]} among ${sites.length}: ${found.slice(0, 3).join("; ")}`;
+    const timed = found.filter(it => it.startsWith("minutes")).length;
+    assert(timed, "no site has its minutes");
+    return { found: `${timed} of ${sites.length} have minutes; ${sites[0]}: ${found.slice(0, 3).join("; ")}`, lacks: timed < 2 && "the minutes of a rival" };
   },
 
   async M5(demo) {

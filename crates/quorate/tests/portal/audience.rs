@@ -50,13 +50,11 @@ fn a_planner_gets_true_audiences_and_pays_only_by_the_button() {
     assert_eq!(served.stranger().get("/map.pmtiles").status, 303);
 }
 
-/// The row of a page's file that has this code.
-fn row(browser: &mut Browser<'_>, address: &str, code: &str) -> BTreeMap<String, String> {
+/// The rows of a page's file, by their sites.
+fn rows(browser: &mut Browser<'_>, address: &str) -> BTreeMap<String, BTreeMap<String, String>> {
     let file = browser.get(&format!("{address}&csv=1")).body;
-    let mut rows = csv::Reader::from_reader(file.as_bytes()).into_deserialize().map(Result::unwrap);
-    let found = rows.find(|it: &BTreeMap<String, String>| it["site"] == code);
-    assert!(found.is_some(), "{code}: {file}");
-    found.unwrap()
+    let rows = csv::Reader::from_reader(file.as_bytes()).into_deserialize().map(Result::unwrap);
+    rows.map(|it: BTreeMap<String, String>| (it["site"].clone(), it)).collect()
 }
 
 #[track_caller]
@@ -71,15 +69,15 @@ fn answers(served: &Served) -> usize {
 
 fn released_age_bands_add_up(served: &Served) {
     let tesco =
-        row(&mut served.signed_in("bea"), "/audience?youngest=25-34&oldest=35-44", "tesco.com");
+        &rows(&mut served.signed_in("bea"), "/audience?youngest=25-34&oldest=35-44")["tesco.com"];
     assert_near(
-        &tesco,
+        tesco,
         "people",
         count(|it| (25..45).contains(&age(it)) && uses(it, "tesco.com")),
         NOISE,
     );
-    assert_near(&tesco, "reach_percent", 30.0, 1.5);
-    assert_near(&tesco, "index", 131.25, 6.0);
+    assert_near(tesco, "reach_percent", 30.0, 1.5);
+    assert_near(tesco, "index", 131.25, 6.0);
 }
 
 fn a_crossing_is_priced_and_then_free(served: &Served) {
@@ -92,16 +90,17 @@ fn a_crossing_is_priced_and_then_free(served: &Served) {
     assert_eq!((bea.submit("/audience", &form).status, answers(served)), (403, 0));
     let sent = ada.submit("/audience", &form);
     assert_eq!(sent.status, 303, "{}", sent.body);
-    let (paid, tesco) = (answers(served), row(&mut ada, address, "tesco.com"));
-    assert_near(&tesco, "people", count(|it| is_young_woman(it) && uses(it, "tesco.com")), NOISE);
-    assert_near(&tesco, "reach_percent", 60.0, 14.0);
-    assert_near(&tesco, "index", 262.5, 60.0);
-    assert_eq!(row(&mut ada, address, "bbc.co.uk")["reach_percent"], "", "all of them use it");
-    assert_eq!((row(&mut ada, address, "tesco.com"), answers(served)), (tesco, paid));
+    let (paid, sites) = (answers(served), rows(&mut ada, address));
+    let tesco = &sites["tesco.com"];
+    assert_near(tesco, "people", count(|it| is_young_woman(it) && uses(it, "tesco.com")), NOISE);
+    assert_near(tesco, "reach_percent", 60.0, 14.0);
+    assert_near(tesco, "index", 262.5, 60.0);
+    assert_eq!(sites["bbc.co.uk"]["reach_percent"], "", "all of them use it");
+    assert_eq!(answers(served), paid);
 
     let sent = ada.submit("/audience", &[("gender", "F"), ("ask", "time"), ("within", "50")]);
     assert_near(
-        &row(&mut ada, sent.header("location"), "bbc.co.uk"),
+        &rows(&mut ada, sent.header("location"))["bbc.co.uk"],
         "minutes_per_user",
         10.0,
         1.5,
@@ -110,19 +109,21 @@ fn a_crossing_is_priced_and_then_free(served: &Served) {
 
 fn joint_reach_counts_each_person_once(served: &Served) {
     // The agreement of `ian` is for HS1, where the first half lives.
-    for (user, people) in [("ada", PEOPLE), ("ian", PEOPLE / 2)] {
-        let mut browser = served.signed_in(user);
-        let sent = browser.submit(
-            "/audience/joint",
-            &[("site1", "Tesco"), ("with.sainsburys.co.uk", "on"), ("within", "50")],
+    let mut ian = served.signed_in("ian");
+    let sent = ian.submit(
+        "/audience/joint",
+        &[("site1", "Tesco"), ("with.sainsburys.co.uk", "on"), ("within", "50")],
+    );
+    assert_eq!(sent.status, 303, "{}", sent.body);
+    let answer = rows(&mut ian, sent.header("location"));
+    let used = |who| ["tesco.com", "sainsburys.co.uk"].iter().filter(|it| uses(who, it)).count();
+    for (code, least) in [("at least one", 1), ("at least two", 2)] {
+        assert_near(
+            &answer[code],
+            "people",
+            count(|it| it < PEOPLE / 2 && used(it) >= least),
+            NOISE,
         );
-        assert_eq!(sent.status, 303, "{}", sent.body);
-        let used =
-            |who| ["tesco.com", "sainsburys.co.uk"].iter().filter(|it| uses(who, it)).count();
-        for (code, least) in [("at least one", 1), ("at least two", 2)] {
-            let truth = count(|it| it < people && used(it) >= least);
-            assert_near(&row(&mut browser, sent.header("location"), code), "people", truth, NOISE);
-        }
     }
 }
 

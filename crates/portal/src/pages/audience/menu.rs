@@ -8,8 +8,8 @@ const TIMES_LEFT: u64 = 4;
 /// More accuracy is not suggested once this share of the groups is expected to be published.
 const SHOWN_ENOUGH: f64 = 0.9;
 
-/// A sum's noise is scaled to the heaviest users, so it needs about ten times the people that a count does.
-const SUM_FACTOR: u32 = 10;
+/// A sum's noise is scaled to the heaviest users, so it needs about twenty times the people that a count does.
+const SUM_FACTOR: u32 = 20;
 
 pub struct Menu<'quote> {
     /// The most accurate first.
@@ -38,13 +38,23 @@ impl<'quote> Menu<'quote> {
     }
 }
 
-/// The same prices with the forecast for minutes and visits: that for people at a tenth of the accuracy.
+/// The same prices with the forecast for minutes and visits: that for people at a twentieth of the accuracy.
 pub fn for_sums(quoted: &[Price]) -> Vec<Price> {
+    let is_large = quoted
+        .iter()
+        .rfind(|it| it.within.is_some())
+        .is_some_and(|it| it.shown.is_none_or(|own| own >= SHOWN_ENOUGH));
     let for_sum = |price: &Price| {
         let coarser =
-            quoted.iter().find(|it| it.within == price.within.map(|own| SUM_FACTOR * own));
-        let own = coarser.or(price.rho.is_none().then_some(price))?;
-        Some(Price { threshold: own.threshold, shown: own.shown, ..price.clone() })
+            quoted.iter().find(|it| it.within >= price.within.map(|own| SUM_FACTOR * own));
+        let threshold = price.threshold.map(|it| it * u64::from(SUM_FACTOR));
+        // The cheapest prices have no such forecast, and are of use only for very large groups.
+        let is_kept = coarser.is_some() || is_large || price.rho.is_none();
+        is_kept.then(|| Price {
+            threshold,
+            shown: coarser.and_then(|it| it.shown),
+            ..price.clone()
+        })
     };
     quoted.iter().filter_map(for_sum).collect()
 }
@@ -63,7 +73,7 @@ mod tests {
                 rho: Some("1".to_owned()),
                 times: Some(times),
             };
-            [(50, 0), (100, 1), (200, 4), (500, 30), (1_000, 120)]
+            [(50, 0), (100, 1), (200, 4), (500, 30), (2_000, 480)]
                 .into_iter()
                 .zip(shown)
                 .map(price)

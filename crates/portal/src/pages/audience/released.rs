@@ -137,10 +137,12 @@ pub fn sum(cells: &[Cell]) -> Option<Cell> {
     let largest = cells.iter().max_by(|one, other| one.hi.total_cmp(&other.hi))?;
     let parts = cells.iter().map(ratio).collect::<Option<Vec<_>>>()?;
     let value: f64 = parts.iter().map(|it| it.value).sum();
-    // The lower side of an interval is noise alone; the upper one also allows for clipping, which never cancels.
-    let noise = parts.iter().map(|it| it.value - it.lo).fold(0.0, f64::hypot);
-    let clipped: f64 = parts.iter().map(|it| it.hi + it.lo - 2.0 * it.value).sum();
-    let total = Ratio { value, lo: value - noise, hi: value + noise + clipped };
+    let below = parts.iter().map(|it| it.value - it.lo).fold(0.0, f64::hypot);
+    // Where the upper side of an interval is the longer, it also allows for clipping, which never cancels.
+    let noise = |it: &Ratio| (it.value - it.lo).min(it.hi - it.value);
+    let clipped: f64 = parts.iter().map(|it| it.hi - it.value - noise(it)).sum();
+    let above = parts.iter().map(noise).fold(0.0, f64::hypot) + clipped;
+    let total = Ratio { value, lo: value - below, hi: value + above };
     let ends = || cells.iter().map(Cell::ends);
     let range = largest
         .range
