@@ -30,7 +30,7 @@ struct British {
 
 impl British {
     fn read(text: &str) -> Option<Self> {
-        let compact = plain(text).to_uppercase();
+        let compact = plain(text).to_ascii_uppercase();
         let is_district = |it: &str| Geography::built_in().position(Level::District, it).is_some();
         let split = |outward_length: usize| {
             let (outward, inward) = compact.split_at_checked(outward_length)?;
