@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 use error::{Code, Error, Result};
 use formats::{BriefSheet, BriefWorkbook};
 use publication::Manifest;
+use publication::dimension::Dimension;
 use serde_json::Value;
 
 use super::panel::Panel;
@@ -105,16 +106,29 @@ fn sheet(visit: &Visit, chart: &Panel, file: &[u8]) -> csv::Result<BriefSheet> {
         _ if name.ends_with("_name") => visit.language.word("workbook", "name"),
         _ => known("workbook", name).unwrap_or_else(|| visit.language.word("key", name)),
     };
+    let in_words = |column: &str, code: &str| {
+        let words = match column {
+            "weekday" => known("weekday", code),
+            "gender_plus" => known(column, code.trim_end_matches('+')),
+            // A place's code may look like another value: M is Manchester.
+            _ if Dimension::named(column)
+                .is_some_and(|it| it.level().is_some() || it.is_zone()) =>
+            {
+                None
+            }
+            _ if column == "status" || column.ends_with("_name") => None,
+            _ => known("value", code),
+        };
+        words.unwrap_or_else(|| code.to_owned())
+    };
     let mut sheet = BriefSheet::default();
     let title = ["ask", "tile", "answer"].into_iter().find_map(|section| known(section, chart.id));
     sheet.title = title.unwrap_or_else(|| counted.clone());
     sheet.header = columns.iter().enumerate().map(head).collect();
     for record in reader.records() {
         let cell = |(at, text): (usize, &str)| {
-            text.parse::<f64>()
-                .ok()
-                .filter(|_| is_number(at))
-                .map_or_else(|| text.into(), Value::from)
+            let number = text.parse::<f64>().ok().filter(|_| is_number(at));
+            number.map_or_else(|| in_words(&columns[at], text).into(), Value::from)
         };
         sheet.rows.push(record?.iter().enumerate().map(cell).collect());
     }

@@ -66,11 +66,11 @@ pub fn a_partner_sells_a_part_of_its_agreement_under_its_own_name(served: &Serve
     );
     let cells = workbook(&client.get("/place?code=HS1&month=2026-10&workbook=yes"));
     assert!(cells.contains(&"HS1".into()) && !cells.contains(&"HS9".into()));
-    let rows = client.get("/products/presence/rows.csv?table=district_hour_day_type&month=2026-10&hour=18&day_type=weekday").body;
-    let people =
-        rows.lines().next().unwrap().split(',').zip(rows.lines().nth(1).unwrap().split(','));
-    let (_, people) = people.into_iter().find(|(name, _)| *name == "people").unwrap();
-    assert!(cells.contains(&Data::Float(people.parse().unwrap())), "{people}: {cells:?}");
+    let chart = client.get("/place?code=HS1&month=2026-10&csv=hours").body;
+    let published = chart.lines().skip(1).find(|line| !line.contains(",,,")).unwrap();
+    let numbers = published.split(',').filter_map(|it| it.parse().ok()).filter(|it| *it >= 50.0);
+    let numbers: Vec<Data> = numbers.map(Data::Float).collect();
+    assert!(cells.windows(5).any(|it| it == numbers), "{published}: {cells:?}");
     let export = format!("/exports/{}/data.xlsx", crate::release(served, "2026-10"));
     workbook(&seller.get(&export));
     assert_eq!(client.get(&export).status, 403, "it has all places");

@@ -49,7 +49,7 @@ async fn page(visit: &Arc<Visit>, name: String) -> Answer {
     let values = visit.for_partner(move |visit, run, caller| {
         let Some((name, files)) = find(run, caller, &name)? else { return Ok(None) };
         let told = |it: &Agreement| terms::of(run, it);
-        // Only terms that are within the seller's today may tell it what they would show.
+        // The seller's own agreement may have narrowed since the proposal.
         let valid = Clients::of(&run.instance.root).to_approve(name.as_str()).ok().filter(|_| files.proposed.is_some());
         Ok(Some(json!({
             "client": summary(visit, run, &name, &files), "reason": files.reason(),
