@@ -7,6 +7,7 @@
 mod days;
 mod journal;
 mod releases;
+mod side_files;
 mod waiting;
 
 use jiff::Timestamp;
@@ -22,6 +23,8 @@ use error::Result;
 pub use journal::{Journal, LastRun, Loaded, Refused, RunLock, RunState};
 use planning::policy::{Policy, Within, questions};
 pub use releases::{Loads, Release, ReleaseState, acknowledge, partners_due, releases};
+#[doc(hidden)]
+pub use side_files::note_refused_side_files;
 use vault::Vault;
 use vault::instance::{Instance, free, size};
 use vault::keys::life::{self, KeyRecord};
@@ -117,7 +120,7 @@ impl Status {
         let age =
             |as_of| Objections { as_of, lag_seconds: at.duration_since(as_of).as_secs().max(0) };
         let loads = Loads {
-            is_refused: !journal.refused.is_empty(),
+            is_refused: side_files::refusal_delays_releases(instance, journal),
             unmarked: journal.unmarked.keys().copied().collect(),
             ..Loads::default()
         };

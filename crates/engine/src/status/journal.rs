@@ -193,7 +193,7 @@ const NAME: &str = "journal.json";
 /// Observers test this second file, so that they never make a run fail to take its lock.
 const ALIVE: &str = "run.alive";
 
-fn folder(instance: &Instance) -> PathBuf {
+pub(super) fn folder(instance: &Instance) -> PathBuf {
     instance.root.join("run")
 }
 

@@ -7,7 +7,7 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-use engine::status::{Loaded, Loads, Refused};
+use engine::status::{Loaded, Loads, Refused, note_refused_side_files};
 use error::{Code, Error, Result};
 use ingest::{Contents, Delivery, IngestOptions, IngestReport};
 use jiff::Timestamp;
@@ -71,11 +71,16 @@ impl Night<'_> {
             self.correct(&all, &lists);
         }
         loads.unmarked = self.journal.unmarked.keys().copied().collect();
-        let is_dispensable = |own: &Refused| {
+        let is_dispensable = |own: &&Refused| {
             all.iter()
                 .any(|it| name(&it.folder) == own.folder && it.has_only_side_files(self.instance))
         };
-        loads.is_refused = !refused.iter().all(is_dispensable);
+        let dispensable: Vec<&str> =
+            refused.iter().filter(is_dispensable).map(|it| it.folder.as_str()).collect();
+        loads.is_refused = dispensable.len() < refused.len();
+        if self.mode == Mode::Act {
+            note_refused_side_files(self.instance, &dispensable, &self.lock)?;
+        }
         self.journal.refused = refused;
         self.save()?;
         Ok(loads)

@@ -176,6 +176,34 @@ fn nothing_is_charged_before_the_operator_names_a_month_or_before_its_day() {
 }
 
 #[test]
+fn the_status_postpones_no_release_for_a_refused_side_file() {
+    let (root, site) = new(&OCTOBER.replace("28\"", "28\", \"2026-11-01..2026-12-31\""));
+    site.arrives("11-02", &["10-29", "10-30", "10-31"], 0);
+    let wrong = root.path().join("incoming/wrong");
+    fs::create_dir(&wrong).unwrap();
+    for (file, expected) in
+        [("outages.csv", ReleaseState::Due), ("notes.txt", ReleaseState::Postponed)]
+    {
+        fs::write(wrong.join(file), "cell,from\nc1,today\n").unwrap();
+        fs::write(wrong.join("_SUCCESS"), "").unwrap();
+        run(&site.instance(), &at("11-02"), Mode::Act).unwrap();
+        let status = site.with_run(Status::read);
+        assert_eq!((status.refused.len(), &status.releases[0].state), (1, &expected));
+        assert_documented(&serde_json::to_value(&status).unwrap());
+    }
+}
+
+/// The manual names every key of a status.
+fn assert_documented(value: &serde_json::Value) {
+    let manual = include_str!("../../../../docs/monitoring.md");
+    value.as_array().into_iter().flatten().for_each(assert_documented);
+    for (key, inner) in value.as_object().into_iter().flatten() {
+        assert!(manual.contains(&format!("`{key}`")), "docs/monitoring.md lacks `{key}`");
+        assert_documented(inner);
+    }
+}
+
+#[test]
 fn a_refused_delivery_a_freeze_and_missing_approvals_each_stop_a_release() {
     let (root, site) = new(&OCTOBER.replace("28\"", "28\", \"2026-11-01..2026-12-31\""));
     site.edit("policy/policy.toml", "approval = \"none\"\n", "approval = \"officers\"\n");
