@@ -3,7 +3,9 @@
 //! that other programs open.
 
 mod attempts;
+mod notes;
 mod partners;
+mod summary;
 
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
@@ -17,12 +19,12 @@ use engine::status::acknowledge;
 use error::{Code, Error, Result};
 use formats::Licence;
 use ledger::State;
-use pages::report::bound;
 use planning::policy::{Approval, Policy};
 use planning::product;
 use privacy::Budget;
-use publication::dimension::bands::JOURNEYS;
-use publication::{Manifest, Measure, Period, Publication, Row, about};
+use publication::grid::Grid;
+use publication::pools::ReleasePools;
+use publication::{Manifest, Period, about};
 use serde_json::json;
 use vault::instance::Instance;
 use vault::{Vault, spans};
@@ -31,10 +33,11 @@ use crate::command::decide::{Named, Propose, owed, with_run};
 use crate::command::life::{self, Review};
 use crate::command::plan::{PlanArguments, on_calendar};
 use crate::command::validate::Validate;
-use crate::command::{PROGRAM, code_hash, thousands, waiting};
+use crate::command::{PROGRAM, code_hash, waiting};
 use crate::output::Output;
 use crate::progress::Bar;
 use attempts::Attempts;
+use notes::Notes;
 
 /// What to do about releases.
 #[derive(Subcommand)]
@@ -200,7 +203,7 @@ impl Release {
                 let manifests: Vec<_> = outcomes.iter().map(Told::of).collect();
                 output.result(&manifests, || match &outcomes[..] {
                     [] => format!("the calendar has no product in {period}"),
-                    all => all.iter().map(describe).collect(),
+                    all => summary::of(all),
                 })
             }
         }
@@ -244,9 +247,18 @@ impl ExportArguments {
         let names: Vec<&str> = files.iter().map(|it| it.path.as_str()).collect();
         let value = json!({ "release": id, "folder": self.to, "files": names });
         output.result(&value, || {
-            let lines = files.iter().map(|it| format!("{:<44} {}\n", it.path, it.kind.title()));
+            let lines = files.iter().map(|it| format!("{:<44} {}\n", it.path, title(it)));
             format!("{}: {} files\n{}", self.to.display(), files.len(), lines.collect::<String>())
         })
+    }
+}
+
+/// What an exported file is. Code lists and pools share the manifest's kind, since a released enum gains no variant.
+fn title(file: &formats::File) -> &'static str {
+    match file.path.as_str() {
+        Grid::FILE => "Code lists, from which the hidden cells follow (JSON)",
+        ReleasePools::FILE => "Which pairs of places are counted together in pools (JSON)",
+        _ => file.kind.title(),
     }
 }
 
@@ -402,6 +414,7 @@ fn attempt(
     let progress = |done, total| bar.step("counting", done, total);
     let batch = Batch::of(products.iter().map(|it| (*it, period)), &progress);
     let mut attempts = Attempts::default();
+    let mut notes = Notes::for_products(products.len());
     for (done, product) in (0..).zip(products) {
         bar.at(done, total);
         // A product that the policy lacks is refused below.
@@ -423,12 +436,6 @@ fn attempt(
         };
         if !outcome.existed() {
             let manifest = &outcome.publication.manifest;
-            let notes = series_notes(manifest).into_iter().chain(publication::omissions(manifest));
-            let tables: Vec<&str> = manifest.marginals.iter().map(|it| it.name.as_str()).collect();
-            let notes = notes.chain(policy.product(product)?.unplanned(&tables));
-            for note in notes.chain(hidden_sums(&outcome.publication)) {
-                say(&format!("{product}: {note}"));
-            }
             if let (None, Some(earlier)) = (&manifest.series, of_other_days(instance, manifest)?) {
                 say(&format!(
                     "{earlier} covers different days of the month; this release is a new measurement, and was charged"
@@ -450,17 +457,13 @@ fn attempt(
                 ));
             }
         }
-        if let Some(why) = outcome.unweighted.as_ref().filter(|_| !outcome.held) {
-            say(&format!("{product}: {why}"));
-        }
-        if let Some(caveat) = outcome.publication.manifest.caveat() {
-            say(&format!("{product}: {caveat}"));
-        }
+        notes.add(&outcome, policy.product(product)?);
         if how.drops_rows {
             outcome.publication.sheet.rows = Vec::new();
         }
         attempts.outcomes.push(outcome);
     }
+    notes.lines().for_each(|line| say(&line));
     if policy.products.is_empty() {
         return Err(Error::policy(Code::P03, "the policy has no product"));
     }
@@ -486,29 +489,6 @@ pub fn series_notes(manifest: &Manifest) -> Vec<String> {
     notes
 }
 
-/// A note for each sum that is hidden in most published cells of its table.
-fn hidden_sums(Publication { manifest, sheet, .. }: &Publication) -> impl Iterator<Item = String> {
-    let sums = manifest
-        .marginals
-        .iter()
-        .flat_map(|table| table.sums.iter().map(move |it| (&table.name, it.measure)));
-    sums.filter_map(|(table, measure)| {
-        let at = sheet.measures.iter().position(|it| *it == measure)?;
-        let shown = sheet.rows.iter().filter(|it| it.level == **table && it.people.is_some());
-        // An excursion has no nights to hide.
-        let is_excursion = |it: &Row| it.labels.iter().any(|it| *it == *JOURNEYS[0]);
-        let shown = shown.filter(|it| measure != Measure::Nights || !is_excursion(it));
-        let (all, hidden) = (shown.clone().count(), shown.filter(|it| it.sums[at].is_none()).count());
-        let name = measure.name();
-        (2 * hidden > all).then(|| {
-            format!(
-                "`{name}` is hidden in {hidden} of the {all} published cells of `{table}`: a sum must be 50 times what \
-                 one person can add, and far above its noise; use more days, larger places or more of the budget (`{name}_rho` or importance)"
-            )
-        })
-    })
-}
-
 /// The newest release of the same month and product that is of other days.
 fn of_other_days(instance: &Instance, own: &Manifest) -> Result<Option<String>> {
     let charges = read_ledger(instance)?.charges();
@@ -522,50 +502,4 @@ fn of_other_days(instance: &Instance, own: &Manifest) -> Result<Option<String>> 
         State::Held(_) | State::Abandoned => None,
     });
     Ok(published.next())
-}
-
-fn describe(outcome: &Outcome) -> String {
-    let manifest = &outcome.publication.manifest;
-    if outcome.held {
-        let (id, paid) = (
-            &manifest.id,
-            if outcome.existed() { "nothing more was charged" } else { "it was charged" },
-        );
-        return format!(
-            "{id}: held for an officer; {paid}\n  next: quorate release review {id} --by OFFICER\n"
-        );
-    }
-    let state = if outcome.existed() {
-        &format!(
-            "already published for the same days, on {}; nothing was charged (--correct --reason TEXT measures again)",
-            manifest.measured_on()
-        )
-    } else {
-        "published"
-    };
-    let left_out = manifest.marginals.iter().filter(|it| it.left_out && it.cells_in_code_list > 0);
-    let left_out: Vec<&str> = left_out.map(|it| it.name.as_str()).collect();
-    let left_out = match left_out[..] {
-        [] => String::new(),
-        _ => format!(
-            "  not published as a whole: {}, because fewer than half of their groups had enough people; without them \
-             in the policy the others would have less noise\n",
-            left_out.join(", ")
-        ),
-    };
-    let once = if manifest.series.is_some() { ", once for all days of the month" } else { "" };
-    format!(
-        "{}: {state}\n  {} of {} cells, with {} people or more in each; {} suppressed to protect others\n{left_out}  \
-         cost rho {}, delta {} (epsilon {} at delta {:.1e}){once}\n  {}\n",
-        manifest.id,
-        thousands(manifest.cells_released),
-        thousands(manifest.cells_measured()),
-        manifest.floor,
-        thousands(manifest.cells_withdrawn),
-        manifest.cost()[0],
-        manifest.cost()[1],
-        bound(manifest.epsilon),
-        manifest.epsilon_delta,
-        outcome.publication.path.join("report.html").display()
-    )
 }

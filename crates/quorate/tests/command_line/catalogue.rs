@@ -49,7 +49,12 @@ fn a_new_folder_releases_what_its_data_allows_each_month_and_says_what_it_leaves
         spent.push(charged);
         let charges = || world.data(&["ledger", "list"]);
         let before = charges();
-        assert_eq!(world.run(&all).status.code(), Some(0));
+        let again = world.run(all.strip_suffix(&["--json"]).unwrap());
+        assert_eq!(again.status.code(), Some(0));
+        let table = String::from_utf8(again.stdout).unwrap();
+        assert_eq!(table.matches("already published").count(), manifests.len(), "{table}");
+        assert!(table.split_whitespace().rev().take(2).eq(["0", "total"]), "{table}");
+        assert!(notes.split_whitespace().count() < 400, "{notes}");
         assert_eq!(charges(), before, "a second run charges nothing");
     }
     assert!(spent[0] <= 0.0455 && (0.042..=0.0455).contains(&spent[1]), "{spent:?}");

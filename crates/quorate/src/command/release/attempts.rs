@@ -3,7 +3,7 @@
 use engine::run::Outcome;
 use error::{Error, Result};
 
-use super::describe;
+use super::summary;
 use crate::output::Output;
 
 /// The releases and the failures so far.
@@ -38,8 +38,8 @@ impl Attempts {
             }
         });
         let Some(first) = errors.next() else { return Ok(self.outcomes) };
-        for outcome in &self.outcomes {
-            Output::note(describe(outcome).trim_end());
+        if !self.outcomes.is_empty() {
+            Output::note(summary::of(&self.outcomes).trim_end());
         }
         errors.for_each(|other| Output::note(&other.to_string()));
         Err(first)
