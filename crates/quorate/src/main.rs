@@ -8,6 +8,7 @@ mod command;
 mod demo;
 #[cfg(test)]
 mod examples;
+mod help;
 mod nightly;
 mod output;
 mod progress;
@@ -19,7 +20,7 @@ mod telemetry;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-use clap::{CommandFactory, Parser, Subcommand};
+use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use error::Code;
 use nix::sys::stat::{Mode, umask};
 
@@ -54,7 +55,7 @@ enum Command {
     /// Check the settings, or print their JSON Schema.
     #[command(subcommand)]
     Config(command::config::Config),
-    /// Do what is due: load new deliveries, release, update the copy, purge. For a timer or cron.
+    /// Do the nightly work: load new deliveries, release, update the mirror, purge.
     Run(command::run::Run),
     /// Show loaded days, the last run, budget, disk and keys, and what waits for whom.
     Status,
@@ -81,11 +82,11 @@ enum Command {
     /// List, plan, approve, run, publish and withdraw releases.
     #[command(subcommand)]
     Release(command::release::Release),
-    /// Run SQL: questions are charged, released tables are free. Opens a prompt if no SQL is given.
+    /// Run SQL, or open a prompt: questions are charged, released tables are free.
     Query(command::query::Query),
-    /// Estimate the attendance of an event, with its build-up, origins and ages; charged as questions.
+    /// Estimate an event's attendance, build-up, origins and ages; charged as questions.
     Event(command::event::Event),
-    /// Serve partners' queries over the network.
+    /// Serve the portal, and partners' queries over PostgreSQL, Flight SQL and HTTP.
     Serve(command::serve::Serve),
     /// Queue the tasks of a cluster; needs no data folder.
     #[cfg(feature = "cluster")]
@@ -114,7 +115,7 @@ enum Command {
         #[arg(long)]
         started: bool,
     },
-    /// Keep a copy of what was published in your own PostgreSQL database, for programs that need a full PostgreSQL.
+    /// Keep a copy of what was published in your own PostgreSQL database.
     Mirror(command::mirror::Mirror),
     /// Manage users: who may log in, and in which role.
     User(command::user::User),
@@ -152,7 +153,7 @@ enum Command {
     Doctor(command::doctor::Doctor),
     /// Show who logged in, what was charged for whom, and who changed access rights.
     Trail(command::trail::Trail),
-    /// Write an encrypted copy of the data folder, without its keys; other commands may run meanwhile.
+    /// Write an encrypted copy of the data folder, without its keys, even while it is in use.
     Backup(command::backup::Backup),
     /// Make a data folder from a backup; what was charged since still counts.
     Restore(command::restore::Restore),
@@ -208,7 +209,8 @@ fn configuration(text: &str) -> Result<PathBuf, &'static str> {
 }
 
 fn main() -> ExitCode {
-    let arguments = match Arguments::try_parse() {
+    let matches = help::with_groups(help::with_examples()).try_get_matches();
+    let arguments = match matches.and_then(|it| Arguments::from_arg_matches(&it)) {
         Ok(arguments) => arguments,
         Err(cause) => return misread(&cause),
     };
@@ -292,7 +294,7 @@ fn main() -> ExitCode {
         Command::Check(check) => check.run(&folder, &output),
         Command::Text(text) => text.run(&folder, &output),
         Command::Policy(policy) => policy.run(&folder, &output),
-        Command::Man { into } => command::man::run(Arguments::command(), into.as_deref()),
+        Command::Man { into } => command::man::run(help::with_examples(), into.as_deref()),
         Command::Completion { shell } => {
             let mut command = Arguments::command();
             clap_complete::generate(shell, &mut command, "quorate", &mut std::io::stdout());
