@@ -10,8 +10,14 @@ use std::process::Command;
 #[expect(dead_code, reason = "the tests of PostgreSQL use the rest")]
 mod database;
 
-/// Pages that begin in an empty folder, and show what is printed.
-const TUTORIALS: [&str; 2] = ["docs/tutorial-operator.md", "docs/tutorial.md"];
+/// The page that goes from a town's files to a partner's answer.
+const TUTORIAL: &str = "docs/tutorial.md";
+
+/// The page that maps the files of `examples/first-day`.
+const OWN_FILES: &str = "docs/tutorial-operator.md";
+
+/// The page whose commands make the instance on which the manuals work.
+const README: &str = "README.md";
 
 /// The page whose simulation is made smaller for the test.
 const AUDIENCE: &str = "docs/audience.md";
@@ -23,8 +29,7 @@ const CLUSTER: &str = "docs/cluster.md";
 const WALK: &str = "docs/operating.md";
 
 /// Pages that work on one instance, in this order; `tutorials/reader.sh` does for each what it asks for in prose.
-const MANUALS: [&str; 13] = [
-    "README.md",
+const MANUALS: [&str; 12] = [
     "docs/serving.md",
     "docs/clients.md",
     "docs/configuration.md",
@@ -85,18 +90,55 @@ fn run(script: &str) -> String {
     said.into_owned()
 }
 
-fn check_tutorial(page: &str, before: &str) {
-    let said = run(&format!("{before}\n{}", commands(page)));
-    for shown in lines(page).iter().filter(|it| !it.starts_with("$ ")) {
-        // `…` replaces what differs between machines.
-        let shown = shown.trim_start_matches('…');
-        assert!(said.contains(shown), "{page} shows `{shown}`, and it is not there: {said}");
+/// Types the commands of a page and nothing else, and finds each line that it shows in the output of its command.
+fn check_tutorial(page: &str) {
+    const NEXT: &str = "next-command";
+    let script = commands(page).replace('\n', &format!("\necho {NEXT}\n"));
+    let said = run(&format!("exec 2>&1\n{script}"));
+    let mut outputs = said.split(NEXT);
+    let mut output = "";
+    for shown in lines(page).iter().filter(|it| !it.is_empty()) {
+        if shown.starts_with("$ ") {
+            output = outputs.next().unwrap();
+        } else {
+            let is_printed = output.lines().any(|printed| stands_for(shown, printed));
+            assert!(is_printed, "{page} shows `{shown}`, and it is not there: {output}");
+        }
+    }
+}
+
+/// Whether a page's line is a printed one, apart from noise and from what `…` leaves out.
+fn stands_for(shown: &str, printed: &str) -> bool {
+    let words = || shown.split_whitespace().zip(printed.split_whitespace());
+    let is_as_long = shown.split_whitespace().count() == printed.split_whitespace().count();
+    let is_alike = |tolerance: f64| {
+        is_as_long
+            && words().all(|(shown, printed)| {
+                match (shown.parse::<f64>(), printed.parse::<f64>()) {
+                    (Ok(shown), Ok(printed)) => (shown - printed).abs() <= tolerance * shown,
+                    _ => shown == printed,
+                }
+            })
+    };
+    if shown.starts_with("| ") {
+        // Over five standard deviations of the smallest figure in an answer.
+        is_alike(0.35)
+    } else if shown.contains("  published  ") || shown.starts_with("total  ") {
+        // Noise decides which cells pass their threshold, and through `residents` the prices.
+        is_alike(f64::INFINITY)
+    } else {
+        shown.split('…').all(|part| printed.contains(part))
     }
 }
 
 #[test]
+fn a_town_goes_from_raw_files_to_a_partners_answer() {
+    check_tutorial(TUTORIAL);
+}
+
+#[test]
 fn the_first_day_of_an_operator() {
-    check_tutorial(TUTORIALS[0], "");
+    check_tutorial(OWN_FILES);
 }
 
 #[test]
@@ -120,16 +162,6 @@ fn an_instance_is_operated_from_its_first_night_to_a_restore() {
 }
 
 #[test]
-fn a_public_file_becomes_a_release() {
-    if let Some(real) = testkit::public_data("real") {
-        return check_tutorial(TUTORIALS[1], &format!("cp '{}'/msweb_* .", real.display()));
-    }
-    let generated = "(echo user,vroot; seq -f %.0f,1000 10001 12000) | gzip > msweb_visits.csv.gz\n\
-                     printf 'vroot,label\\n1000,Home\\n1001,Support\\n' > msweb_vroots.csv";
-    check_tutorial(TUTORIALS[1], generated);
-}
-
-#[test]
 fn the_commands_of_readme_and_manuals_work() {
     let are_built = ["quorate-twin", "quorate-verify", "quorate-witness"]
         .iter()
@@ -141,24 +173,24 @@ fn the_commands_of_readme_and_manuals_work() {
     let Some(database) = database::Postgres::start().filter(|_| are_installed) else { return };
     let page = |it: &str| format!("before {it}\n{}\n", commands(it));
     let placeholders = [
-        ("/srv/export", "../operator/raw"),
         (" ID ", " \"$(last_id)\" "),
         (" KEY ", " \"$(quorate ledger key)\" "),
-        (" URL ", " https://example.org/licence "),
         ("postgres://quorate@localhost/statistics", &database.address()),
     ];
     let script =
         placeholders.iter().fold(MANUALS.map(page).concat(), |text, it| text.replace(it.0, it.1));
     let reader = include_str!("tutorials/reader.sh");
-    run(&format!("PATH=\"$PATH:{}\"\n{reader}\n{script}", database.programs.display()));
+    // README comes before the reader's functions exist, so nothing helps it.
+    let readme = commands(README);
+    run(&format!("{readme}\nPATH=\"$PATH:{}\"\n{reader}\n{script}", database.programs.display()));
 }
 
 /// README's first command serves until it is stopped, and `cargo xtask` runs this test.
 #[test]
 #[ignore = "builds the optimised programs: cargo xtask check --slow --step manuals"]
 fn the_commands_that_build_or_attack_work() {
-    let demo = commands_that("README.md", |it| it.starts_with("cargo demo"));
-    let install = ["README.md", "docs/audit.md"]
+    let demo = commands_that(README, |it| it.starts_with("cargo demo"));
+    let install = [README, "docs/audit.md"]
         .map(|page| commands_that(page, |it| it.starts_with("cargo install")))
         .join("\n");
     let script = format!(
@@ -175,10 +207,9 @@ fn no_page_has_commands_that_are_not_run() {
         let files = fs::read_dir(project().join(folder)).unwrap().map(|it| it.unwrap().path());
         for file in files.filter(|it| it.extension().is_some_and(|it| it == "md")) {
             let page = format!("{folder}{}", file.file_name().unwrap().display());
-            let is_run = TUTORIALS
+            let is_run = MANUALS
                 .iter()
-                .chain(&MANUALS)
-                .chain(&[AUDIENCE, CLUSTER, WALK])
+                .chain(&[README, TUTORIAL, OWN_FILES, AUDIENCE, CLUSTER, WALK])
                 .any(|it| *it == page);
             // A test must not sign and push a version.
             assert_eq!(

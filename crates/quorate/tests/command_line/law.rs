@@ -32,7 +32,7 @@ fn each_mistake_breaks_its_own_rule() {
     let world = World::new();
     let size = ["--subscribers", "1000", "--days", "1", "--seed", "7", "--format", "csv"];
     world.json(&[&["simulate", "--dir", "operator"][..], &size].concat());
-    world.json(&["init", "data", "--fixed-prices"]);
+    world.json(&["init", "data"]);
     world.keep_everything();
     world.data(&["ingest", "operator/raw"]);
     world.edit(POLICY, "coverage = []", "coverage = [\"BL\"]");

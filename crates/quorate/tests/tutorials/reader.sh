@@ -1,21 +1,20 @@
 # What a reader of the manuals does between their commands: edits files, types passwords, keeps a server running.
 
-home=$PWD
+# README has left the reader in its data folder.
+home=$(dirname "$PWD")
 trap 'stop' EXIT
 
 # Provides what the page $1 assumes.
 before() {
     case $1 in
-    README.md)
-        quorate simulate --dir operator --subscribers 12000 --days 1 --seed 7 --format csv
-        ID=$(sed -n '2s/,.*//p' operator/raw/customers.csv)
-        ;;
     docs/serving.md)
+        quorate release run presence --period 2026-10
         openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=localhost -keyout key.pem -out cert.pem
         ;;
     docs/clients.md) quorate serve ;;
     docs/configuration.md)
         stop
+        ID=$(sed -n '2s/,.*//p' ../town/raw/customers.csv)
         echo "$ID" > ids.txt
         ;;
     docs/register.md) ln -s "$(ls -d releases/residents-* | sed -n 1p)" RELEASE ;;
@@ -33,7 +32,7 @@ before() {
         quorate init catalogue
         quorate init new --fixed-prices
         cd new
-        quorate ingest ../operator/raw/customers.csv --period 2026-10
+        quorate ingest ../town/raw/customers.csv --period 2026-10
         sed -i 's/^# people = .*/people = 300_000/' policy/policy.toml
         sed -n '/^\[\[want/,/^```/p' "$PROJECT/docs/policy.md" | grep -v '^```' > wants.toml
         ;;
@@ -54,14 +53,9 @@ quorate() {
     init*)
         command quorate "$@"
         sed -i 's/^coverage = .*/coverage = ["BL"]/' "$2/policy/policy.toml"
-        mkdir -p "$2/agreements"
-        printf '%s\n' 'purposes = ["transport"]' 'products = ["presence"]' 'questions = true' 'areas = []' 'share = "0.25"' \
-            'expires = 2999-12-31' 'periods.from = "2026-01"' > "$2/agreements/uni-leeds.toml"
         ;;
     # The rest of that page is about fixed prices.
     "policy shares" | "policy add"* | "policy remove"*) command quorate --config "$home/catalogue/quorate.toml" "$@" ;;
-    # A new instance has neither officers nor an impact assessment, and the check says so.
-    "check law") command quorate "$@" || [ $? = 5 ] ;;
     "register cosign"*) command quorate "${@/127.0.0.1:7380/$http}" ;;
     serve*) serve "$@" ;;
     # Attacks take minutes, and run in `builder.sh`: here their arguments are checked.
