@@ -36,7 +36,7 @@ async function answers(page, row, measure, at = 0) {
 /** No jargon, and no sentence twice. */
 async function readsPlainly(page) {
   const text = await page.locator("main").innerText();
-  assert.doesNotMatch(text, /ρ|ε|\brows\b|[a-z]_[a-z]|\[[cx]\]|customers of data|\bnone\b(?! of)|undefined|NaN/);
+  assert.doesNotMatch(text, /ρ|ε|\brows\b|[a-z]_[a-z]|\[[cx]\]|customers of data|\bnone\b(?! of| under)|undefined|NaN/);
   const sentences = (await page.locator("main :is(.about li, .basis, .inset, .hero .note)").allInnerTexts()).flatMap(it => it.split(/(?<=\.) /));
   const long = sentences.filter(it => it.length > 50);
   assert.deepEqual(long, [...new Set(long)]);
@@ -55,7 +55,9 @@ async function savesEachTable(page) {
     const measure = { trips: "rows", trips_a_day: "average_day" }[column] ?? column.replace("_percent", ""), keys = head.filter(it => it in rowsOf(saved.release)[0] && ![measure, "status", "index"].includes(it) && saved[it]);
     const value = row => isShare ? 100 * row[measure] : Number(row[saved.counts === "population" ? `${measure}_weighted` : measure]);
     assert(rowsOf(saved.release).some(row => keys.every(it => row[it] === saved[it]) && Math.abs(value(row) - saved[column]) < 0.051), `${id}: ${JSON.stringify(saved)}`);
-    const shown = (await page.locator(`#${id} tbody td`).allTextContents()).map(it => parseFloat(it.replaceAll(",", ""))).filter(Number.isFinite);
+    // The last column may be an index.
+    const figures = await page.locator(`#${id} th.index`).count() ? "td:not(:last-child)" : "td";
+    const shown = (await page.locator(`#${id} tbody ${figures}`).allTextContents()).map(it => parseFloat(it.replaceAll(",", ""))).filter(Number.isFinite);
     isRounded(String(Math.max(...shown)), saved[column], saved.range_low, saved.range_high || saved.interval_high);
   }
   return panels.length;
@@ -213,9 +215,9 @@ await step("Without script: every table, a comparison and an area", async () => 
   await answers(page, present("BL9", 18), "average_day", 1);
   await press(page, "My area", "nav");
   await page.getByLabel("Name of the area").fill("Market");
-  await page.getByLabel("Around this postcode or town").fill("Bury");
+  await page.getByLabel("Around this postcode or town").fill("BL9 0SW");
   await press(page, "Show what will be counted");
-  await says(page, "BL9 ", "What it costs");
+  await says(page, "BL9 0", "The counted area is", "Already published around it", "What it costs");
 });
 
 await step("In Spanish, with dark colours", async () => {
