@@ -36,7 +36,7 @@ pub struct Row {
     pub code: String,
     /// A site's name and its category.
     name: String,
-    category: String,
+    pub category: String,
     people: Option<Cell>,
     /// The percentage of the audience's web users who used it.
     reach: Option<Cell>,
@@ -46,7 +46,7 @@ pub struct Row {
     minutes: Option<Cell>,
     visits: Option<Cell>,
     /// How its people differ from the month before.
-    change: Value,
+    pub change: Value,
 }
 
 impl Row {

@@ -66,7 +66,7 @@ pub async fn show(Extension(visit): Visiting) -> Answer<Response> {
     brief::answer(&visit, describe).await
 }
 
-pub fn subject(shelf: &Shelf<'_>, domain: &str, category: &str) -> Subject {
+fn subject(shelf: &Shelf<'_>, domain: &str, category: &str) -> Subject {
     let anchors = [(Dimension::Site, domain, false), (Dimension::Category, category, true)];
     let anchors =
         anchors.map(|(key, code, is_wider)| Anchor { key, code: code.to_owned(), is_wider });
@@ -95,10 +95,16 @@ fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
         answers.iter().filter(|it| it.1.is_none()).map(|it| it.0).collect();
     lacking.dedup();
     let panels = answers.into_iter().filter_map(|it| it.1).chain(shelf.trend(&cuts)?).collect();
+    let mut rivals = super::audience::ranking::rivals(shelf, &sites)?;
+    for rival in &mut rivals {
+        if let Some(cut) = shelf.cut(&AUDIENCE, &subject(shelf, &rival.code, &rival.category))? {
+            rival.change = shelf.change(&cut)?;
+        }
+    }
     let values = json!({
         "vs": typed, "lacking": lacking,
         "subjects": subjects.iter().map(|it| &it.label).collect::<Vec<_>>(), "changes": changes(shelf, &cuts)?,
-        "category": site.category, "rivals": super::audience::ranking::rivals(shelf, &sites)?,
+        "category": site.category, "rivals": rivals,
     });
     Ok(Some(Brief { template: "brief.html", values, figures, panels }))
 }

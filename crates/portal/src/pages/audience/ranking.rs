@@ -16,7 +16,7 @@ use super::{Draft, Row, compare, released};
 use crate::brief::Shelf;
 use crate::cells::Cell;
 use crate::page::Answer;
-use crate::pages::{shown, site};
+use crate::pages::shown;
 use crate::visit::{Visit, Visiting};
 
 /// The choice of `category` that lists the categories themselves.
@@ -135,19 +135,14 @@ fn rank(rows: &mut [Row], order: &str) {
     });
 }
 
-/// Some sites among the largest of the first one's category, each with its change since the month before.
+/// Some sites among the largest of the first one's category.
 pub fn rivals(shelf: &Shelf<'_>, sites: &[&Site]) -> Result<Vec<Row>> {
     let (mut all, mut rows) = (released::of_everybody(shelf, Dimension::Site)?, Vec::new());
     rank(&mut all, "");
-    for mut row in all {
+    for row in all {
         let is_rival =
             rows.len() < RIVALS && sites.first().is_some_and(|it| it.category == row.category);
         if is_rival || sites.iter().any(|it| it.domain == row.code) {
-            if let Some(cut) =
-                shelf.cut(&site::AUDIENCE, &site::subject(shelf, &row.code, &row.category))?
-            {
-                row.change = shelf.change(&cut)?;
-            }
             rows.push(row);
         }
     }
