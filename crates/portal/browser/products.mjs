@@ -17,7 +17,8 @@ async function isInTheFile(rows, address) {
   const shown = page.locator("#rows tbody tr:has(td.number:not(.soft))").first();
   if (!await shown.count()) return false;
   const numbers = (await shown.locator("td.number").allTextContents()).join(" ").replace(/[,*]/g, "").match(/\d+/g);
-  const { table, measure, by, month: _, ...keys } = Object.fromEntries(new URL(await page.locator('a[href*="rows.csv"]').evaluate(it => it.href)).searchParams);
+  const { table, measure, by, ...keys } = Object.fromEntries(new URL(await page.locator('a[href*="rows.csv"]').evaluate(it => it.href)).searchParams);
+  delete keys.month;
   const own = rows.filter(row => row.level === table && Object.entries(keys).every(([key, code]) => row[key] === code));
   assert(own.some(row => ["", "_lo", "_hi"].every((end, at) => (row[`${measure}_weighted${end}`] ?? row[measure + end]) === numbers[at])), `${address}: ${numbers} by ${by}`);
   return true;

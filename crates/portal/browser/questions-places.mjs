@@ -77,10 +77,23 @@ async function savedFlows(demo, table, [from, to], labels) {
     if (await demo.page.getByRole("link", { name }).count()) rows.push(...rowsOf((await download(demo.page, name)).buffer));
   }
   for (const row of rows) row.truth = sum(demo.truth("trips", table, "average_day", { ...labels, [from]: row[from], [to]: row[to] }));
+  const isNear = it => demo.isNear({ value: Number(it.trips_a_day), lo: Number(it.range_low), hi: Number(it.range_high) }, it.truth);
   const held = rows.filter(it => it.truth >= it.range_low && it.truth <= it.range_high).length;
   const said = `${held} of ${rows.length} ranges hold, and the total is ${(sum(rows, "trips_a_day") / sum(rows, "truth")).toFixed(2)} of the truth`;
-  assert(rows.length && held >= Math.floor(0.8 * rows.length) && sum(rows, "trips_a_day") > 0, said);
-  return { rows, said };
+  assert(sum(rows, "trips_a_day") > 0, said);
+  return { rows, said, isRight: rows.filter(isNear).length >= 0.8 * rows.length };
+}
+
+/** The answer of a weekday's matrices, one for each of some values of a key. */
+async function matrices(demo, table, key, codes) {
+  const found = [], wrong = [];
+  for (const code of codes) {
+    await choose(demo.page, "Time and purpose", `weekday ${code}`);
+    const { said, isRight } = await savedFlows(demo, table, ["origin", "destination"], { day_type: "weekday", [key]: code });
+    found.push(`${code}: ${said}`);
+    if (!isRight) wrong.push(`${code}, which is too far from the truth`);
+  }
+  return { found: found.join("; "), lacks: wrong.join("; ") };
 }
 
 export const questions = {
@@ -155,10 +168,10 @@ export const questions = {
       found.push(`${site} weekday hours ${demo.holds(await demo.figure(cell(page, "spans", "Weekday, 09:00", at)), real)}`);
     }
     // Single hours of a weekend have too few people for a release.
-    const arrivals = await askedFromPage(page, "Count the arrivals", "weekend_arrivals");
+    const arrivals = await askedFromPage(page, "Count the visitors who arrive", "visitors_seen");
     for (const site of sites) {
       const isOwn = it => it.district === site && it.day_type === "weekend";
-      found.push(`${site} weekend arrivals ${demo.holds(arrivals.find(it => it.district === site), sum(demo.truthFile("arrivals.csv").filter(isOwn)))}`);
+      found.push(`${site} weekend visitors seen ${demo.holds(arrivals.find(it => it.district === site), sum(demo.truthFile("arrivals.csv").filter(isOwn)))}`);
     }
     return found.join("; ");
   },
@@ -195,24 +208,16 @@ export const questions = {
 
   // An average weekday's matrix for the morning, the inter-peak and the evening, as a file for my model?
   async P1(demo) {
-    const page = await openFlows(demo), found = [];
+    const page = await openFlows(demo);
     await demo.check("flows");
-    for (const daypart of ["06-10", "10-16", "16-20"]) {
-      await choose(page, "Time and purpose", `weekday ${daypart}`);
-      found.push(`${daypart}: ${(await savedFlows(demo, "district_flow_daypart_day_type", ["origin", "destination"], { day_type: "weekday", daypart })).said}`);
-    }
     assert((await download(page, /Flows as matrices/)).buffer.includes(".omx"));
-    return found.join("; ");
+    return matrices(demo, "district_flow_daypart_day_type", "daypart", ["06-10", "10-16", "16-20"]);
   },
 
-  // The same by purpose?
+  // The same by purpose? Every simulated trip begins or ends at home.
   async P2(demo) {
-    const page = await openFlows(demo), found = [];
-    for (const purpose of ["home_work", "home_other"]) {
-      await choose(page, "Time and purpose", `weekday ${purpose}`);
-      found.push(`${purpose}: ${(await savedFlows(demo, "district_flow_day_type_purpose", ["origin", "destination"], { day_type: "weekday", purpose })).said}`);
-    }
-    return found.join("; ");
+    await openFlows(demo);
+    return matrices(demo, "district_flow_day_type_purpose", "purpose", ["home_work", "home_other"]);
   },
 
   // Can I verify it: trip rate, lengths, symmetry, and the share that is lost to suppression?
@@ -235,9 +240,9 @@ export const questions = {
     const page = await openPlace(demo);
     await press(page, "Its flows");
     await demo.check("desire-lines");
-    const { rows, said } = await savedFlows(demo, "district_flow_day_type", ["origin", "destination"], { day_type: "weekday" });
+    const { rows, said, isRight } = await savedFlows(demo, "district_flow_day_type", ["origin", "destination"], { day_type: "weekday" });
     const origins = rows.filter(it => it.destination === PLACE).length;
-    assert(origins >= 3 && await page.locator("#flows .map .flow").count() >= origins);
+    assert(isRight && origins >= 3 && await page.locator("#flows .map .flow").count() >= origins);
     assert((await download(page, /GeoPackage/)).buffer.includes("gpkg_geometry_columns"));
     return `${origins} origins; ${said}`;
   },

@@ -40,15 +40,17 @@ async function figure(locator) {
 }
 
 /** Noise is new in each run and leaves one range in twenty, so the truth may lie beyond an end by half of that side. */
+const isNear = ({ value, lo, hi }, real) => real >= lo - (value - lo) / 2 && real <= hi + (hi - value) / 2;
+
 function holds({ value, lo, hi }, real) {
   const said = `${value} (${lo} to ${hi}), truly ${Number(real.toPrecision(3))}`;
-  assert(real >= lo - (value - lo) / 2 && real <= hi + (hi - value) / 2, said);
+  assert(isNear({ value, lo, hi }, real), said);
   return said;
 }
 
 function demoAt(page, width) {
   return {
-    page, width, folder, origin, browser, truth, truthFile, figure, holds,
+    page, width, folder, origin, browser, truth, truthFile, figure, holds, isNear,
     run: (...args) => execFileSync(program, args, { cwd: path.join(folder, "data"), encoding: "utf8", stdio: "pipe" }),
     check: name => audit(page, name, [width]),
     async enter(name) {

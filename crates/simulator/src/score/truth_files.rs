@@ -2,7 +2,7 @@
 //!
 //! `cells.csv` has a row for each cell and figure of a published table, with labels such as `present_in=LU1|day=2026-10-07`.
 //! `crowd.csv` has the people of the first cup match by home, age and gender, `shared.csv` those who stayed in both of two
-//! districts, and `arrivals.csv` the stays that non-residents began from 09:00 to 18:00.
+//! districts, and `arrivals.csv` the non-residents who arrived from 09:00 to 18:00.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -51,9 +51,12 @@ pub fn score_and_keep_truth(
             }
         }
         let by_day = diary.stays.iter().filter(|stay| (9..18).contains(&(stay.minutes.start / 60)));
-        for stay in by_day.filter(|stay| district(stay) != home.district) {
-            let kind = if town.days[usize::from(stay.day)].weekend { "weekend" } else { "weekday" };
-            arrivals.add(&[district(stay), kind], diary);
+        let kind = |stay: &Stay| {
+            if town.days[usize::from(stay.day)].weekend { "weekend" } else { "weekday" }
+        };
+        let away = by_day.filter(|stay| district(stay) != home.district);
+        for labels in away.map(|stay| [district(stay), kind(stay)]).collect::<BTreeSet<_>>() {
+            arrivals.add(&labels, diary);
         }
     };
     // Counting takes far longer than drawing the diaries again, so each half of the releases gets a thread.
