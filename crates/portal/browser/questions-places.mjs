@@ -43,12 +43,12 @@ async function askedFromPage(page, link, column) {
   return rows.map(it => ({ ...it, value: Number(it[column]), lo: Number(it[`${column}_lo`]), hi: Number(it[`${column}_hi`]) }));
 }
 
-/** The true visits of the weeks from some Mondays, on the days that the chart publishes in all of them. */
+/** The true visits of the weeks from the Mondays of some of the chart's series, on the days that all of these publish. */
 async function trueVisits(demo, ...mondays) {
-  const days = ["operator-september", "operator"].flatMap(it => demo.truth("footfall", "district_day", "rows", { present_in: PLACE }, it));
+  const days = ["operator-last-year", "operator-september", "operator"].flatMap(it => demo.truth("footfall", "district_day", "rows", { present_in: PLACE }, it));
   const columns = await demo.page.locator("#week tbody tr").evaluateAll(rows => rows.map(row => [...row.querySelectorAll("td")].map(it => "value" in it.dataset)));
-  const isCounted = (day, monday) => columns[(new Date(day) - new Date(monday)) / 86_400_000]?.slice(0, mondays.length).every(Boolean);
-  return mondays.map(monday => sum(days.filter(it => isCounted(it.labels.day, monday))));
+  const isCounted = (day, monday) => columns[(new Date(day) - new Date(monday)) / 86_400_000]?.every((has, at) => has || !mondays[at]);
+  return mondays.filter(Boolean).map(monday => sum(days.filter(it => isCounted(it.labels.day, monday))));
 }
 
 const trueHours = (demo, present_in, day_type) => demo.truth("footfall", "district_hour_day_type", "average_day", { present_in, day_type });
@@ -105,11 +105,13 @@ export const questions = {
     await says(page, "week from Monday 5 October 2026", "Wednesday 7 October 2026 brought about");
     assert((await page.locator(".findings li").first().boundingBox()).y < 800, "a finding is on the first screen");
     const found = `visits ${holds(await headline(), ...await trueVisits(demo, "2026-10-05"))}; % more ${holds(await figure(tile(page, "the week before")), 100 * (now / before - 1))}`;
+    const [thisYear, lastYear] = await trueVisits(demo, "2026-10-05", null, "2025-10-06");
+    const yearly = holds(await figure(tile(page, "last year")), 100 * (thisYear / lastYear - 1));
     await demo.check("visitors");
     await demo.picture("place", page.locator(".heading"), page.locator(".chapter").first());
     await choose(page, "Week from", "2026-09-28");
     assert.match(await tile(page, "the week before").innerText(), /No clear change/);
-    return { found: `${found}; the week before ${holds(await headline(), ...await trueVisits(demo, "2026-09-28"))}`, lacks: "last year, which the demo does not load" };
+    return `${found}; % more than last year ${yearly}; the week before ${holds(await headline(), ...await trueVisits(demo, "2026-09-28"))}`;
   },
 
   // Which days and hours are busiest, and how large is the evening economy?

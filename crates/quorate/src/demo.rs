@@ -64,7 +64,8 @@ pub fn prepare(demo: &Settings) -> Result<Shown> {
     let started = Instant::now();
     let size = folder::claim(demo)?;
     let earlier = (size.months > 1).then(|| Month::september(demo, size)).transpose()?;
-    let (earlier, october) = (earlier.into_iter().collect::<Vec<_>>(), Month::october(demo, size)?);
+    let (mut earlier, october) =
+        (earlier.into_iter().collect::<Vec<_>>(), Month::october(demo, size)?);
     let instance = folder::data(demo, &october.simulated.areas)?;
     police::complete_policy(&instance, october.stadium()?)?;
     for month in &earlier {
@@ -77,6 +78,11 @@ pub fn prepare(demo: &Settings) -> Result<Shown> {
     }
     let (loaded, publications) = publish(&instance, &october)?;
     let policy = Policy::read(&instance)?;
+    let has_match_week = size.market == folder::Market::Luton && size.months > 1 && size.days >= 11;
+    let last_year = has_match_week.then(|| Month::last_year(demo, size)).transpose()?;
+    if let Some(week) = &last_year {
+        publish_footfall(&instance, &policy, week)?;
+    }
     let scores = distance::scores(&instance, &october, &publications)?;
     let page = write_page(&instance, &policy, &publications, &scores)?;
     let summary = Summary::new(&summary::Parts {
@@ -90,6 +96,7 @@ pub fn prepare(demo: &Settings) -> Result<Shown> {
         spent: read_ledger(&instance)?.spent(&october.period().to_string()),
         seconds: started.elapsed().as_secs(),
     });
+    earlier.extend(last_year);
     Ok(Shown { summary, page, dir: demo.dir.clone(), instance, earlier, october, publications })
 }
 
@@ -105,6 +112,21 @@ fn publish(instance: &Instance, month: &Month) -> Result<(serde_json::Value, Vec
     Output::note(&format!("{period}: releasing {} products", products.len()));
     let outcomes = release::run(instance, &policy, &products, (period, release::How::QUIETLY))?;
     Ok((loaded, outcomes.into_iter().map(|it| it.publication).collect()))
+}
+
+/// Releases only the footfall of a month, with the residents that weight it, and keeps its truth.
+fn publish_footfall(instance: &Instance, policy: &Policy, month: &Month) -> Result<()> {
+    load(instance, month)?;
+    let mut products = on_calendar(&*read_ledger(instance)?, policy, month.period());
+    products.retain(|it| ["residents", "footfall"].contains(it));
+    let outcomes =
+        release::run(instance, policy, &products, (month.period(), release::How::QUIETLY))?;
+    let footfall: Vec<_> = outcomes
+        .into_iter()
+        .map(|it| it.publication)
+        .filter(|it| it.manifest.product == "footfall")
+        .collect();
+    distance::scores(instance, month, &footfall).map(drop)
 }
 
 /// Loads a month once, and keeps the report of that load.

@@ -112,6 +112,7 @@ fn drafts(policy: &Policy, today: Date) -> [(&'static str, Draft); 2] {
         Draft::new(vec![purpose.to_owned()], "2026-09".to_owned(), Date::constant(2099, 12, 31))
     };
     let shop = Draft {
+        from: "2025-10".to_owned(),
         products,
         contact: Some("data@example.org".to_owned()),
         identification: Some("loyalty cards and surveys".to_owned()),

@@ -50,6 +50,17 @@ impl Month {
         Self::of(world(demo, size, 10, CROWD), demo.dir.join("operator"), "demo-load.json")
     }
 
+    /// The week that lies 52 weeks before that of the match, without web records.
+    pub fn last_year(demo: &Settings, size: Size) -> Result<Self> {
+        let week = World {
+            first_day: Date::constant(2025, 10, 6),
+            days: 7,
+            web_per_day: 0.0,
+            ..world(demo, size, 10, 0.0)
+        };
+        Self::of(week, demo.dir.join("operator-last-year"), "demo-load-last-year.json")
+    }
+
     /// Writes the files once; a simulation that was killed is begun again.
     fn of(world: World, folder: PathBuf, report: &'static str) -> Result<Self> {
         let noted = folder.join("summary.json");
