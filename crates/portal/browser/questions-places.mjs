@@ -171,11 +171,14 @@ export const questions = {
     }
     // Single hours of a weekend have too few people for a release.
     const arrivals = await askedFromPage(page, "Count the visitors who arrive", "visitors_seen");
+    let isRight = true;
     for (const site of sites) {
-      const isOwn = it => it.district === site && it.day_type === "weekend";
-      found.push(`${site} weekend visitors seen ${demo.holds(arrivals.find(it => it.district === site), sum(demo.truthFile("arrivals.csv").filter(isOwn)))}`);
+      const real = sum(demo.truthFile("arrivals.csv").filter(it => it.district === site && it.day_type === "weekend"));
+      const seen = arrivals.find(it => it.district === site);
+      found.push(`${site} weekend visitors seen ${seen.value} (${seen.lo} to ${seen.hi}), truly ${real}`);
+      isRight &&= demo.isNear(seen, real);
     }
-    return found.join("; ");
+    return { found: found.join("; "), lacks: !isRight && "trading hours at weekends, which are too far from the truth" };
   },
 
   // Where do 70 % of a site's visitors live, on a map?

@@ -112,7 +112,10 @@ pub fn routes_with_map(
         options,
         demo,
         twin: twin::Kept::default(),
-        languages: Languages::read(service.run().policy.geography.levels())?,
+        languages: Languages::read(
+            service.run().policy.geography.levels(),
+            &crate::pages::templates().copied().collect::<Vec<_>>(),
+        )?,
         gazetteer: Gazetteer::new(policy, &vault::Vault::open(instance)?, base_map)?,
         register: RegisterReader::new(service.run().instance)?,
         sessions: Sessions::default(),

@@ -52,11 +52,13 @@ impl Languages {
     ///
     /// # Errors
     /// A fault when one is invalid, which the tests rule out.
-    pub fn read(levels: &Levels) -> Result<Self> {
+    pub fn read(levels: &Levels, sources: &[(&'static str, &'static str)]) -> Result<Self> {
         let [default, others @ ..] = TEXTS;
-        let others =
-            others.into_iter().map(|it| Language::read(it, levels)).collect::<Result<_>>()?;
-        Ok(Self { default: Language::read(default, levels)?, others })
+        let others = others
+            .into_iter()
+            .map(|it| Language::read(it, levels, sources))
+            .collect::<Result<_>>()?;
+        Ok(Self { default: Language::read(default, levels, sources)?, others })
     }
 
     pub const fn first(&self) -> &Language {
@@ -83,11 +85,14 @@ impl Languages {
 }
 
 impl Language {
-    fn read((code, file): (&'static str, &str), levels: &Levels) -> Result<Self> {
+    fn read(
+        (code, file): (&'static str, &str),
+        levels: &Levels,
+        sources: &[(&'static str, &'static str)],
+    ) -> Result<Self> {
         let texts = Arc::new(Texts::read(file)?.with_levels(levels));
         let (name, kept) = (texts.format("name").to_owned(), Arc::clone(&texts));
-        let sources: Vec<_> = crate::pages::templates().copied().collect();
-        let mut templates = ::pages::renderer(&sources).map_err(broken)?;
+        let mut templates = ::pages::renderer(sources).map_err(broken)?;
         templates.add_global("lang", code);
         let own = Arc::clone(&texts);
         templates.add_function("t", move |key: &str, values: Kwargs| own.text(key, &values));
@@ -266,7 +271,11 @@ mod tests {
 
     #[test]
     fn every_language_has_every_text_with_the_same_values() {
-        Languages::read(&Levels::default()).unwrap();
+        Languages::read(
+            &Levels::default(),
+            &crate::pages::templates().copied().collect::<Vec<_>>(),
+        )
+        .unwrap();
         let english = names(TEXTS[0].1);
         for (code, file) in TEXTS {
             let own = names(file);
@@ -295,7 +304,7 @@ mod tests {
 
     #[test]
     fn a_name_is_escaped_once_whether_or_not_a_macro_wrote_it() {
-        let mut english = Language::read(TEXTS[0], &Levels::default()).unwrap();
+        let mut english = Language::read(TEXTS[0], &Levels::default(), &[]).unwrap();
         let source = "{% macro own() %}{{ name }}{% endmacro %}{{ t('flows.around', name=own()) }}|\
                       {{ t('places.more', shown=own(), count=name) }}";
         english.templates.add_template("own.html", source).unwrap();

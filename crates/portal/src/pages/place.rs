@@ -2,6 +2,7 @@
 
 mod catchment;
 mod everybody;
+mod footfall;
 mod peers;
 mod profile;
 mod visitors;
@@ -25,7 +26,7 @@ const RIVALS: [&str; 4] = ["vs", "vs2", "vs3", "vs4"];
 
 /// The numbers that describe a place, the most telling first.
 pub const FIGURES: [Question<'_>; 5] = [
-    visitors::FOOTFALL,
+    footfall::FOOTFALL,
     everybody::PRESENT,
     everybody::PRESENT_IN_PART,
     everybody::MONTHLY,
@@ -65,7 +66,7 @@ fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
     let unknown = add_rivals(shelf, &zones, key, &mut subjects);
     let zone = zones.iter().find(|it| key.is_zone() && it.name == code);
 
-    let footfall = shelf.cuts(&visitors::FOOTFALL, &subjects)?;
+    let footfall = shelf.cuts(&footfall::FOOTFALL, &subjects)?;
     let leads_with_visitors = match visit.field("view") {
         "" => {
             visit.field("hour").is_empty()
@@ -89,7 +90,7 @@ fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
         "field": field, "code": code, "rival_fields": RIVALS, "unknown": unknown,
         "subjects": subjects.iter().map(|it| &it.label).collect::<Vec<_>>(),
         "view": if leads_with_visitors { "visitors" } else { "everybody" },
-        "has_visitors": shelf.cut(&Question { may_widen: true, ..visitors::FOOTFALL }, &subjects[0])?.is_some() || !footfall.is_empty(),
+        "has_visitors": shelf.cut(&Question { may_widen: true, ..footfall::FOOTFALL }, &subjects[0])?.is_some() || !footfall.is_empty(),
         "level": key.level().map(|it| gazetteer.level(it)),
         "area": gazetteer.district(code).filter(|_| field == "code").map(|it| &it.area),
         "flows": (!key.is_zone()).then(|| shelf.link("/flows", ("place", code))),

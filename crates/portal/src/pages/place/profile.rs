@@ -4,7 +4,7 @@ use error::Result;
 use publication::dimension::Dimension;
 use serde_json::json;
 
-use super::visitors::FOOTFALL;
+use super::footfall::FOOTFALL;
 use crate::brief::{Form, Panel, Question, Shelf, Subject, origin};
 use crate::cells::{Cell, Partition};
 

@@ -7,23 +7,11 @@ use publication::dimension::{DAY_TYPES, Dimension};
 use reference::OwnZone;
 use serde_json::{Value, json};
 
+use super::footfall::{DAYS, DIFFERENT, FOOTFALL};
 use super::{catchment, changes, everybody, figures, peers, profile, week};
 use crate::brief::{Brief, Cut, Form, Label, Panel, Question, Shelf, Subject};
 use crate::cells::Cell;
 use crate::change::Change;
-
-pub const FOOTFALL: Question<'_> = Question {
-    id: "footfall",
-    products: &["footfall", "zone_footfall"],
-    measures: &["average_day"],
-    ..Question::PEOPLE
-};
-
-pub const DIFFERENT: Question<'_> =
-    Question { id: "non_residents", measures: &["rows"], ..FOOTFALL };
-
-pub const DAYS: Question<'_> =
-    Question { id: "footfall_days", form: Form::Columns, by: &[Dimension::Day], ..DIFFERENT };
 
 const HOURS: Question<'_> = Question {
     id: "footfall_hours",

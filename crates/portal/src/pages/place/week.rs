@@ -12,7 +12,7 @@ use publication::{MISSING, Manifest, Period};
 use serde::Serialize;
 use serde_json::json;
 
-use super::visitors::DAYS;
+use super::footfall::DAYS;
 use crate::brief::{Cut, Form, Label, Panel, Series, Shelf, Subject, hidden, obstacle, origin};
 use crate::cells::Cell;
 use crate::change::Change;
