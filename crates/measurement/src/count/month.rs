@@ -410,11 +410,9 @@ impl Lived<'_> {
                 let first = rows.len();
                 life.snapshots(habits, rows);
                 if of.form == RowForm::AverageDay {
-                    present::impute_silent_hours(
-                        &mut rows[first..],
-                        &timeline.seen_hours(ground),
-                        self.person.token,
-                    );
+                    let (seen_hours, token) = (timeline.seen_hours(ground), self.person.token);
+present::impute_silent_hours(&mut rows[first..], &seen_hours, token);
+present::add_unseen_visitors(rows, first, &seen_hours, token);
                 }
             }
             View::Migration => {

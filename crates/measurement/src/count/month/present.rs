@@ -1,6 +1,6 @@
 //! Present population: where a person is at each full hour of a day.
 //!
-//! Guarantee: there is at most one row an hour, whichever days are read. Proof: ../tally.md. Source: products §10.
+//! Guarantee: a person is in at most one place an hour, whichever days are read. Proof: ../tally.md. Source: products §10.
 
 use std::ops::RangeInclusive;
 
@@ -9,7 +9,7 @@ use reference::coin;
 
 use super::Piece;
 use super::rows::{Habit, Life, row_of};
-use crate::count::derived_row::{DerivedRow, time};
+use crate::count::derived_row::{DerivedRow, VISITOR, time};
 use crate::count::layout::part;
 
 /// The hours at which a silence says nothing about where somebody is. At night, a silent phone is mostly at home.
@@ -17,6 +17,20 @@ const ACTIVE_HOURS: RangeInclusive<usize> = 9..=22;
 
 /// For each day of the month, a bit for each full hour near which the phone was seen.
 pub type SeenHours = [u32; 32];
+
+/// Hours times kinds of day.
+const GROUPS: usize = 48;
+
+/// The hour and kind of day of a row, if it is an active hour.
+fn group(row: u64) -> Option<usize> {
+    let hour = part(row, Dimension::Hour);
+    ACTIVE_HOURS.contains(&hour).then(|| 2 * hour + part(row, Dimension::DayType))
+}
+
+fn is_seen(row: u64, seen_hours: &SeenHours) -> bool {
+    let (day, hour) = time(row);
+    seen_hours[day] >> hour & 1 == 1
+}
 
 /// For an average day, moves the row of each silent hour to where the person was seen at that hour on a day of the same kind.
 ///
@@ -32,15 +46,8 @@ pub fn impute_silent_hours(rows: &mut [u64], seen_hours: &SeenHours, token: u32)
         count: usize,
         given: usize,
     }
-    let is_seen = |row: u64| {
-        let (day, hour) = time(row);
-        seen_hours[day] >> hour & 1 == 1
-    };
-    let group = |row: u64| {
-        let hour = part(row, Dimension::Hour);
-        ACTIVE_HOURS.contains(&hour).then(|| 2 * hour + part(row, Dimension::DayType))
-    };
-    let mut groups = [Donors::default(); 48];
+    let is_seen = |row| is_seen(row, seen_hours);
+    let mut groups = [Donors::default(); GROUPS];
     for (position, &row) in (0..).zip(&*rows).filter(|(_, row)| is_seen(**row)) {
         let Some(donors) = group(row).map(|group| &mut groups[group]) else { continue };
         donors.positions[donors.count] = position;
@@ -58,6 +65,34 @@ pub fn impute_silent_hours(rows: &mut [u64], seen_hours: &SeenHours, token: u32)
         donors.given += 1;
         let day = u16::try_from(part(row, Dimension::Day)).unwrap_or_default();
         rows[position] = DerivedRow::unpack(donor).with(Dimension::Day, day).pack();
+    }
+}
+
+/// Repeats a visitor's rows for the visitors who were not seen at that hour on any day; they matter only in a few days.
+///
+/// A phone that is seen near 3 of 10 hours shows at 20:00 on one of 3 weekdays with the chance 1 − 0.7³ = 0.66, so such a row
+/// counts 1.5 times. In 20 weekdays the chance is 0.999. The person's rows begin at `first`.
+pub fn add_unseen_visitors(rows: &mut Vec<u64>, first: usize, seen_hours: &SeenHours, token: u32) {
+    const WEIGHT_MAX: f64 = 3.0;
+    let (mut days, mut seen_days) = ([0_u16; GROUPS], [0_u16; GROUPS]);
+    for &row in &rows[first..] {
+        let Some(group) = group(row) else { continue };
+        days[group] += 1;
+        seen_days[group] += u16::from(is_seen(row, seen_hours));
+    }
+    let [hours, seen] = [days, seen_days].map(|counts| f64::from(counts.iter().sum::<u16>()));
+    // Fractions of rows add up, from a random start.
+    let mut owed = f64::from(u16::try_from(coin(token, 1 << 28 | 1) % 1_000).unwrap_or_default()) / 1e3;
+    for position in first..rows.len() {
+        let row = rows[position];
+        let is_visitor = part(row, Dimension::Segment) == usize::from(VISITOR);
+        let Some(group) = group(row).filter(|group| is_visitor && seen_days[*group] > 0) else { continue };
+        let never_seen: f64 = (0..days[group]).map(|_| 1.0 - seen / hours).product();
+        owed += (1.0 / (1.0 - never_seen)).min(WEIGHT_MAX) - 1.0;
+        while owed >= 1.0 {
+            rows.push(row);
+            owed -= 1.0;
+        }
     }
 }
 
