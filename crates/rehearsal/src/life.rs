@@ -6,7 +6,7 @@ use std::path::Path;
 use jiff::civil::Date;
 use serde::Deserialize;
 use simulator::World;
-use simulator::score::{Choices, Town, score};
+use simulator::score::{Choices, Town, score_and_keep_truth};
 
 use crate::Result;
 use crate::engineer::Engineer;
@@ -250,7 +250,9 @@ impl Life {
             own_zones: &own_zones.into_iter().map(|zone| (zone.name, zone.sectors)).collect(),
             policy_dir: &data.join("policy"),
         };
-        month.products = score(&Town::new(world)?, &choices, &folders)?;
+        let truth = data.with_file_name(format!("truth-{period}"));
+        std::fs::create_dir_all(&truth)?;
+        month.products = score_and_keep_truth(&Town::new(world)?, &choices, &folders, &truth)?;
         Ok(())
     }
 

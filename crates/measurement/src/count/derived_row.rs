@@ -33,6 +33,9 @@ pub const WORKER: u8 = 1;
 pub const VISITOR: u8 = 2;
 pub const PASSER: u8 = 3;
 
+/// The position of commutes in the code list of `purpose`.
+pub const HOME_WORK: u8 = 0;
+
 impl DerivedRow {
     #[inline]
     fn put(self, value: u16, at: &Range<u32>) -> Self {

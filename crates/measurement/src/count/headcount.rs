@@ -88,7 +88,12 @@ impl Headcount {
         let added = match self {
             Self::Commuters { working_days } => {
                 // With a single working day, one sighting is enough, and that is as likely as two in four days.
-                let chances = u64::from(if working_days < 2 { 4 } else { working_days });
+                // Of two or three, hardly one may be missed.
+                let chances = u64::from(match working_days {
+                    0 | 1 => 4,
+                    2 | 3 => 1,
+                    more => more,
+                });
                 COMMUTER * unseen.pow(2) / chances.pow(2) / u64::from(UNSEEN_UNITS)
             }
             _ if !counts_days && days > 1 => 0,

@@ -411,8 +411,8 @@ impl Lived<'_> {
                 life.snapshots(habits, rows);
                 if of.form == RowForm::AverageDay {
                     let (seen_hours, token) = (timeline.seen_hours(ground), self.person.token);
-present::impute_silent_hours(&mut rows[first..], &seen_hours, token);
-present::add_unseen_visitors(rows, first, &seen_hours, token);
+                    present::impute_silent_hours(&mut rows[first..], &seen_hours, token);
+                    present::add_unseen_visitors(rows, first, &seen_hours, token);
                 }
             }
             View::Migration => {

@@ -10,12 +10,15 @@ use publication::{Calibration, Measure, View};
 use reference::coin;
 use serde::{Deserialize, Serialize};
 
-use super::derived_row::{PASSER, bits, take};
+use super::derived_row::{HOME_WORK, PASSER, bits, take};
 use super::person::Person;
 use vault::stay::SPELLS_MAX;
 
 /// The groups of trips: by daypart those under 10 km, and then the longer ones.
 pub const TRIP_GROUPS: usize = 10;
+
+/// The daypart from 06:00 to 10:00, whose groups have all commutes.
+const MORNING: u8 = 1;
 
 /// Those and the groups of stays, by length.
 pub const GROUPS: usize = TRIP_GROUPS + 6;
@@ -39,7 +42,7 @@ pub struct Constants([u16; GROUPS]);
 impl Constants {
     /// What thinning measured on real travel diaries (docs/place-accuracy.md); a calibration starts from them.
     pub const PRIOR: Self =
-        Self([210, 230, 550, 430, 200, 120, 90, 300, 200, 70, 1_290, 1_810, 1_080, 340, 80, 20]);
+        Self([210, 310, 660, 480, 200, 120, 130, 400, 240, 70, 1_290, 1_810, 1_080, 340, 80, 20]);
 
     /// Those of a published calibration.
     #[must_use]
@@ -86,6 +89,9 @@ pub fn group(row: u64, is_trip: bool) -> Option<usize> {
     let of = |dimension| take(row, &bits(dimension));
     if is_trip {
         let daypart = DAYPARTS.of(u32::try_from(of(Dimension::Hour)).ok()?.into())?;
+        // A commute is missed with its whole working day, so the way back weighs what the way there does.
+        let daypart =
+            if of(Dimension::Purpose) == usize::from(HOME_WORK) { MORNING } else { daypart };
         Some(usize::from(daypart) + usize::from(of(Dimension::DistanceBand) >= 2) * TRIP_GROUPS / 2)
     } else {
         let own = TRIP_GROUPS + of(Dimension::Dwell);

@@ -82,11 +82,14 @@ pub fn add_unseen_visitors(rows: &mut Vec<u64>, first: usize, seen_hours: &SeenH
     }
     let [hours, seen] = [days, seen_days].map(|counts| f64::from(counts.iter().sum::<u16>()));
     // Fractions of rows add up, from a random start.
-    let mut owed = f64::from(u16::try_from(coin(token, 1 << 28 | 1) % 1_000).unwrap_or_default()) / 1e3;
+    let mut owed =
+        f64::from(u16::try_from(coin(token, 1 << 28 | 1) % 1_000).unwrap_or_default()) / 1e3;
     for position in first..rows.len() {
         let row = rows[position];
         let is_visitor = part(row, Dimension::Segment) == usize::from(VISITOR);
-        let Some(group) = group(row).filter(|group| is_visitor && seen_days[*group] > 0) else { continue };
+        let Some(group) = group(row).filter(|group| is_visitor && seen_days[*group] > 0) else {
+            continue;
+        };
         let never_seen: f64 = (0..days[group]).map(|_| 1.0 - seen / hours).product();
         owed += (1.0 / (1.0 - never_seen)).min(WEIGHT_MAX) - 1.0;
         while owed >= 1.0 {

@@ -9,7 +9,7 @@ use reference::Point;
 use super::anchors::Anchors;
 use super::{Day, Ground, Piece};
 use crate::count::derived_row::{
-    DerivedRow, NO_HOUR, NO_SECTOR, PASSER, RESIDENT, VISITOR, WORKER,
+    DerivedRow, HOME_WORK, NO_HOUR, NO_SECTOR, PASSER, RESIDENT, VISITOR, WORKER,
 };
 use crate::count::layout::part;
 use crate::count::weighting::prior_weight_of_trip;
@@ -20,8 +20,7 @@ pub(super) const VISIT_GAP_STEPS_MAX: u16 = 30 / STEP_MINUTES;
 
 const HALF_HOUR_STEPS: u16 = 30 / STEP_MINUTES;
 
-/// Positions in the code list of `purpose`.
-const HOME_WORK: u8 = 0;
+/// Further positions in the code list of `purpose`.
 const HOME_OTHER: u8 = 1;
 const OTHER: u8 = 2;
 

@@ -90,7 +90,8 @@ impl Timeline {
     /// these are the hours within an hour of an event, wherever the phone was.
     pub fn seen_hours(&self, ground: &Ground) -> SeenHours {
         let mut seen = SeenHours::default();
-        for sighting in &self.sightings {
+        // Phones are busier on the way, which would favour the days with a trip.
+        for sighting in self.sightings.iter().filter(|it| it.kind != SegmentKind::Move) {
             let (first, last) =
                 (self.clock.hour(sighting.start), self.clock.hour(sighting.end - 1) + 1);
             seen[usize::from(ground.days[sighting.day].number)] |= (2 << last) - (1 << first);

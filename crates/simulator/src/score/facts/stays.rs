@@ -28,6 +28,7 @@ pub(super) fn footfall_of_own_zones(scene: &Scene, diary: &Diary, table: &mut Co
 }
 
 fn each_in_districts(scene: &Scene, diary: &Diary, table: &mut Counter, add: AddStay) {
+    let work = super::trips::workplace(scene, diary);
     let mut districts = scene.places_of(diary);
     districts.sort_unstable_by_key(|zones| &zones.district);
     districts.dedup_by_key(|zones| &zones.district);
@@ -36,7 +37,7 @@ fn each_in_districts(scene: &Scene, diary: &Diary, table: &mut Counter, add: Add
         let stays = stays_in(diary, contains);
         let days = stays.iter().fold(0_u32, |days, stay| days | 1 << stay.day).count_ones();
         let from_home_m = scene.zones(diary.home).sector_middle.distance_m(place.district_middle);
-        let role = segment(diary, contains);
+        let role = segment(diary, work, contains);
         for stay in &stays {
             let labels = [
                 ("present_in", place.district.as_str()),
@@ -52,12 +53,13 @@ fn each_in_districts(scene: &Scene, diary: &Diary, table: &mut Counter, add: Add
 }
 
 fn each_in_own_zones(scene: &Scene, diary: &Diary, table: &mut Counter, add: AddStay) {
+    let work = super::trips::workplace(scene, diary);
     for (name, sectors) in scene.choices.own_zones {
         let contains = |spot| sectors.contains(&scene.zones(spot).sector);
         for stay in &stays_in(diary, contains) {
             let labels = [
                 ("zone", name.as_str()),
-                ("zone_segment", segment(diary, contains)),
+                ("zone_segment", segment(diary, work, contains)),
                 ("dwell", DWELL_BY_MINUTES.label(length(stay))),
             ];
             add(stay, &labels, table);
@@ -80,6 +82,7 @@ pub(super) fn pairs_of_places(scene: &Scene, diary: &Diary, table: &mut Counter)
 }
 
 pub(super) fn at_full_hours(scene: &Scene, diary: &Diary, table: &mut Counter) {
+    let work = super::trips::workplace(scene, diary);
     // A part of the day is counted at its middle, and a whole day at 13:00.
     let hours: Vec<u8> = match (table.has("hour"), table.has("daypart")) {
         (true, _) => (0..24).collect(),
@@ -91,7 +94,7 @@ pub(super) fn at_full_hours(scene: &Scene, diary: &Diary, table: &mut Counter) {
         let labels = &[
             ("present_in", place.district.as_str()),
             ("present_lad", &place.lad),
-            ("segment", segment(diary, |spot| scene.zones(spot).district == place.district)),
+            ("segment", segment(diary, work, |spot| scene.zones(spot).district == place.district)),
         ];
         // People leave at full hours and arrive before the next, so exactly one stay has each.
         let minutes = stay.minutes.start..=stay.minutes.end;
@@ -116,10 +119,10 @@ fn stays_in(diary: &Diary, contains: impl Fn(usize) -> bool) -> Vec<Stay> {
     stays
 }
 
-fn segment(diary: &Diary, contains: impl Fn(usize) -> bool) -> &'static str {
+fn segment(diary: &Diary, work: Option<usize>, contains: impl Fn(usize) -> bool) -> &'static str {
     if contains(diary.home) {
         "resident"
-    } else if diary.work.is_some_and(contains) {
+    } else if work.is_some_and(contains) {
         "worker"
     } else {
         "visitor"

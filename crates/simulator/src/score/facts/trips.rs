@@ -29,9 +29,10 @@ fn trips<'diary>(scene: &Scene, diary: &'diary Diary) -> impl Iterator<Item = Tr
 }
 
 pub(super) fn each_trip(scene: &Scene, diary: &Diary, table: &mut Counter) {
+    let work = workplace(scene, diary);
     let activity = |stay: &Stay| match stay.spot {
         spot if spot == diary.home => "home",
-        spot if Some(spot) == diary.work => "work",
+        spot if Some(spot) == work => "work",
         _ => "other",
     };
     for Trip { from, to, km } in trips(scene, diary) {
@@ -59,6 +60,11 @@ pub(super) fn each_trip(scene: &Scene, diary: &Diary, table: &mut Counter) {
     }
 }
 
+/// The workplace as the products define it; whoever works only by night has none.
+pub(super) fn workplace(scene: &Scene, diary: &Diary) -> Option<usize> {
+    diary.work.filter(|spot| is_daytime_workplace(scene, diary, *spot))
+}
+
 /// Whether a spot has two working days, and three tenths of the person's time from 09:00 to 17:00 on such days.
 fn is_daytime_workplace(scene: &Scene, diary: &Diary, spot: usize) -> bool {
     let (mut all_minutes, mut minutes_there, mut days_there) = (0, 0, 0_u32);
@@ -76,7 +82,7 @@ fn is_daytime_workplace(scene: &Scene, diary: &Diary, spot: usize) -> bool {
 }
 
 pub(super) fn commute(scene: &Scene, diary: &Diary, table: &mut Counter) {
-    let Some(work) = diary.work.filter(|spot| is_daytime_workplace(scene, diary, *spot)) else {
+    let Some(work) = workplace(scene, diary) else {
         return;
     };
     table.count_people_as_rows();
