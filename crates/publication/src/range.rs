@@ -42,6 +42,8 @@ pub struct Allowance {
     scope: Scope,
     /// The fewer days are loaded, the more people never show where they go.
     is_of_few_days: bool,
+    /// The share by which a place may be off because its masts serve its neighbours too.
+    misplaced: f64,
 }
 
 /// Whom the cells of a release count, beyond what their labels say.
@@ -75,12 +77,18 @@ impl Allowance {
             web: WebError::default(),
             scope: Scope::Unknown,
             is_of_few_days: false,
+            misplaced: 0.0,
         }
     }
 
     /// The same for a release of these people and so many days.
     pub(crate) fn in_release(self, scope: Scope, days: Option<&Days>) -> Self {
         Self { scope, is_of_few_days: days.is_some_and(|days| days.loaded < 14), ..self }
+    }
+
+    /// The same for census areas and hexagons. Postcode districts follow towns, but these are smaller or cut through them.
+    pub(crate) const fn in_small_places(self) -> Self {
+        Self { misplaced: 0.25, ..self }
     }
 
     /// That of web figures, which may be by stays too.
@@ -92,6 +100,7 @@ impl Allowance {
                 web,
                 scope: Scope::Unknown,
                 is_of_few_days: false,
+                misplaced: 0.0,
             },
             |own| Self { web, ..own },
         )
@@ -113,9 +122,17 @@ impl Allowance {
         bin: Bin<'_>,
     ) -> [Option<i64>; 2] {
         let Ratio { value, lo, hi } = figure.into();
-        let width =
-            |noise: f64, [least, more]: Share| noise.hypot(value * (least + more * self.unseen));
+        // Most present people are at home, where the address corrects the mast.
+        let is_by_mast = self.view != View::Present
+            && [Dimension::PresentIn, Dimension::PresentLad]
+                .into_iter()
+                .any(|it| bin(it).is_some());
+        let misplaced = if is_by_mast { self.misplaced } else { 0.0 };
+        let share = |[least, more]: Share| least + more * self.unseen;
+        let width = |noise: f64, share: f64| noise.hypot(value * share);
         let (below, above) = self.shares(measure, bin);
+        let below = share(below).hypot(misplaced);
+        let above = above.map(|it| share(it) + misplaced * (1.0 + share(it)));
         // A connection stays open for longer or shorter than somebody looks.
         let times = if measure == Some(Measure::Minutes) { 2.0 } else { 1.0 };
         let lo = (value - width((value - lo).hypot(value * self.web.below * times), below))
@@ -145,6 +162,7 @@ impl Allowance {
         let are_at_home = [(D::PresentLad, D::Lad), (D::PresentIn, D::District)]
             .into_iter()
             .any(|(place, home)| bin(place).is_some() && bin(place) == bin(home));
+        let is_timed = has_any(&[D::Daypart, D::Hour]);
         let is_base = !has_any(&[D::PresentIn, D::PresentLad]);
         let (below, above) = match (self.view, measure) {
             (View::Visit, _) => Default::default(),
@@ -155,7 +173,13 @@ impl Allowance {
                     HABITS
                 }
             }
-            (View::Trip, None) if has_any(&[D::Daypart, D::Hour, D::Purpose]) => SEEN_IN_BANDS,
+            (View::Trip, Some(_)) if is_timed && has_any(&[D::Purpose, D::Origin]) => TIMED_TRIPS,
+            (View::Trip | View::ZonePresence | View::Stay, None)
+                if is_timed && self.scope != Scope::Unknown =>
+            {
+                SEEN_AT_TIMES
+            }
+            (View::Trip, None) if is_timed || has_any(&[D::Purpose]) => SEEN_IN_BANDS,
             (_, None) if has_any(&[D::VisitFrequency, D::Dwell]) => SEEN_IN_BANDS,
             (_, None) if self.scope == Scope::NonResidents => NON_RESIDENTS,
             (_, Some(_)) if self.scope == Scope::NonResidents => HEADCOUNTS,
@@ -172,7 +196,9 @@ impl Allowance {
             }
             (View::Trip, None) => NON_RESIDENTS,
             (_, None) if segment == Some(STAYERS[2]) => NON_RESIDENTS,
-            (View::Present, None) if bin(D::Day).is_some() => PRESENT,
+            (View::Present, None) if segment == Some(STAYERS[1]) => VISITORS,
+            (View::Present, None) if segment.is_some() && has_any(&[D::Day]) => AT_HOME_ON_A_DATE,
+            (View::Present, None) if has_any(&[D::Day]) => PRESENT_ON_A_DATE,
             (View::Present, Some(_))
             | (View::Stay | View::ZonePresence, Some(Measure::Minutes)) => PRESENT,
             (View::Stay | View::ZonePresence, Some(_)) if bin(D::Dwell).is_some() => LENGTHS,
@@ -190,12 +216,19 @@ impl Allowance {
 
 /// People at an instant, and their time in a place.
 const PRESENT: (Share, Share) = ([0.07, 0.08], [0.07, 0.08]);
+/// On a single date, a silent phone stays where it was last seen, which is mostly at home.
+const PRESENT_ON_A_DATE: (Share, Share) = ([0.07, 0.12], [0.07, 0.25]);
+const AT_HOME_ON_A_DATE: (Share, Share) = ([0.07, 0.4], PRESENT.1);
 const STAYS: (Share, Share) = ([0.08, 0.2], [0.08, 0.2]);
 /// Stays of one length.
 const LENGTHS: (Share, Share) = ([0.2, 0.2], [0.3, 0.2]);
 const TRIPS: (Share, Share) = ([0.1, 0.4], [0.1, 0.2]);
 /// Trips among which some are under 2 km.
 const TRIPS_WITH_SHORT: (Share, Share) = ([0.1, 0.3], [0.25, 0.4]);
+/// Trips of one purpose or pair in a part of the day. Departures are drawn within silences, which fills the quiet hours.
+const TIMED_TRIPS: (Share, Share) = ([0.2, 0.8], TRIPS_WITH_SHORT.1);
+/// The same of the people who were seen to leave or to arrive.
+const SEEN_AT_TIMES: (Share, Share) = ([0.3, 1.2], [0.3, 4.0]);
 /// People by their homes, workplaces and journeys.
 const ANCHORS: (Share, Share) = ([0.12, 0.1], [0.15, 0.2]);
 /// People who were somewhere at any time: no weight puts back those whom no event shows there.
@@ -210,7 +243,7 @@ const SEEN_IN_BANDS: (Share, Share) = ([0.12, 0.4], NON_RESIDENTS.1);
 const HEADCOUNTS: (Share, Share) = ([0.12, 0.25], [0.15, 0.4]);
 /// People by how much they travel. Whoever is missing from one band is in another, so no band is a lower bound.
 const HABITS: (Share, Share) = ([0.2, 0.7], [0.25, 1.2]);
-const HABITS_OF_FEW_DAYS: (Share, Share) = ([0.4, 1.0], [0.4, 2.0]);
+const HABITS_OF_FEW_DAYS: (Share, Share) = ([0.5, 1.3], [0.5, 3.0]);
 
 #[cfg(test)]
 mod tests {

@@ -180,6 +180,8 @@ impl Allowance {
             .inference
             .as_ref()
             .map(|inference| Self::of(inference).in_release(scope, manifest.days().as_ref()));
+        let has_small_places = scope != Scope::Unknown && !manifest.levels.is_empty();
+        let of_stays = of_stays.map(|it| if has_small_places { it.in_small_places() } else { it });
         let Some(method) = WebMethod::of(manifest) else { return of_stays };
         Some(Self::of_web(WebError::of(&method), of_stays))
     }
