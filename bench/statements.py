@@ -1,0 +1,148 @@
+"""The processor time of statements that cost no budget, on each protocol.
+
+    python statements.py QUORATE [OTHER ...] [--long-ledger PROGRAM]    # needs psycopg, adbc-driver-flightsql, pyarrow
+
+Each program serves a town of its own. A time includes the server's workers and its private PostgreSQL. "New text" is a
+statement that the server has not seen before. PROGRAM is the example `long_ledger`, which makes 10,000 ledger entries.
+"""
+
+import argparse
+import http.client
+import json
+import os
+import re
+import subprocess
+import time
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+import adbc_driver_flightsql.dbapi as flight
+import psycopg
+
+POSTGRES, HTTP, FLIGHT = 21480, 21481, 21482
+REPEATS = 50
+STATEMENTS = {
+    "a stored answer": "SELECT gender, COUNT(*) FROM subscriber WHERE age_band <> '75+' GROUP BY 1",
+    "a refusal": "SELECT subscriber_id FROM subscriber",
+    "a released row": "SELECT people FROM released.residents LIMIT 1",
+}
+IsAnswered = Callable[[str], bool]
+
+
+def prepare(program: Path, folder: Path, long_ledger: Path | None) -> tuple[str, str]:
+    """Loads and releases a town; returns the password and a token of its analyst."""
+
+    def run(words: str, *more: str) -> str:
+        command = [str(program), "--config", "data/quorate.toml", *words.split(), *more]
+        return subprocess.run(command, cwd=folder, capture_output=True, text=True, check=True).stdout
+
+    run("init data")
+    policy = folder / "data/policy/policy.toml"
+    policy.write_text(re.sub("(?m)^coverage = .*", 'coverage = ["HX"]', policy.read_text()))
+    run("simulate --dir town --first-day 2026-11-02 --origin HX --days 1 --subscribers 20000")
+    run("ingest town/raw")
+    run("release run --all --partial --period 2026-11")
+    if long_ledger:
+        run("query", "SELECT COUNT(*) FROM subscriber WHERE age_band IN ('25-34', '35-44')")
+        subprocess.run([long_ledger, folder / "data", "10000"], check=True)
+    said = run("partner add lab --kind research --purpose study --products all --from 2026-10 --questions 1")
+    return re.findall(r"(?m)^password\s+(\S+)", said)[0], run("token add lab --questions").split()[-1]
+
+
+@contextmanager
+def served(program: Path, folder: Path) -> Iterator[int]:
+    """The process id of a server that answers."""
+    ports = f"--postgres 127.0.0.1:{POSTGRES} --http 127.0.0.1:{HTTP} --flight 127.0.0.1:{FLIGHT}"
+    log = folder / "log"
+    with log.open("w") as out:
+        server = subprocess.Popen([program, "serve", *ports.split()], cwd=folder / "data", stdout=out, stderr=out)
+    try:
+        while server.poll() is None and "answering" not in log.read_text():
+            time.sleep(0.2)
+        yield server.pid
+    finally:
+        server.terminate()
+        server.wait()
+
+
+def processor_ms(process: int) -> float:
+    """Of a process and all below it, ended ones too."""
+    try:
+        fields = Path(f"/proc/{process}/stat").read_text().rsplit(")")[-1].split()
+        children = " ".join(file.read_text() for file in Path(f"/proc/{process}/task").glob("*/children"))
+    except OSError:
+        return 0
+    own = 1000 * sum(map(int, fields[11:15])) / os.sysconf("SC_CLK_TCK")
+    return own + sum(processor_ms(int(child)) for child in children.split())
+
+
+@contextmanager
+def clients(password: str, token: str) -> Iterator[dict[str, IsAnswered]]:
+    header = "adbc.flight.sql.rpc.call_header."
+    options = {"username": "lab", "password": password, header + "database": "protected"}
+    options[header + "purpose"] = "study"
+    address = f"host=127.0.0.1 port={POSTGRES} dbname=protected user=lab options=-cquorate.purpose=study"
+
+    def over_postgresql(sql: str) -> bool:
+        try:
+            return bool(postgresql.execute(sql.encode()).fetchall())
+        except psycopg.Error:
+            return False
+
+    def over_http(sql: str) -> bool:
+        connection = http.client.HTTPConnection("127.0.0.1", HTTP)
+        body = json.dumps({"sql": sql, "database": "protected", "purpose": "study"})
+        headers = {"Authorization": f"Bearer {token}", "Content-Type": "application/json"}
+        connection.request("POST", "/v1/query", body, headers)
+        return "rows" in json.load(connection.getresponse())
+
+    def over_flight(sql: str) -> bool:
+        with arrow.cursor() as cursor:
+            try:
+                cursor.execute(sql)
+                return bool(cursor.fetchall())
+            except flight.Error:
+                return False
+
+    with (
+        psycopg.connect(address, password=password, autocommit=True, prepare_threshold=None) as postgresql,
+        flight.connect(f"grpc://127.0.0.1:{FLIGHT}", db_kwargs=options, autocommit=True) as arrow,
+    ):
+        yield {"PostgreSQL": over_postgresql, "HTTP": over_http, "Flight SQL": over_flight}
+
+
+def measure(server: int, protocols: dict[str, IsAnswered]) -> None:
+    print("| processor ms | repeated | new text |\n|---|---|---|")
+    for name, sql in STATEMENTS.items():
+        for number, (protocol, is_answered) in enumerate(protocols.items()):
+            is_answered(sql)
+            is_answered(sql)
+            times = []
+            new_texts = [sql.replace(" FROM", f" AS n{number}_{it} FROM") for it in range(REPEATS)]
+            for texts in [sql] * REPEATS, new_texts:
+                before = processor_ms(server)
+                if any(is_answered(text) == (name == "a refusal") for text in texts):
+                    raise SystemExit(f"{name} over {protocol} had the wrong outcome")
+                times.append((processor_ms(server) - before) / REPEATS)
+            print(f"| {name}, {protocol} | {times[0]:.1f} | {times[1]:.1f} |", flush=True)
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("programs", nargs="+", type=Path)
+    parser.add_argument("--long-ledger", type=Path)
+    given = parser.parse_args()
+    for program in map(Path.resolve, given.programs):
+        with TemporaryDirectory() as name:
+            folder = Path(name)
+            os.environ["XDG_STATE_HOME"] = str(folder / "state")
+            password, token = prepare(program, folder, given.long_ledger)
+            print(program.name)
+            with served(program, folder) as server, clients(password, token) as protocols:
+                measure(server, protocols)
+
+
+if __name__ == "__main__":
+    main()
