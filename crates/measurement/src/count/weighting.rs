@@ -42,7 +42,7 @@ pub struct Constants([u16; GROUPS]);
 impl Constants {
     /// What thinning measured on real travel diaries (docs/place-accuracy.md); a calibration starts from them.
     pub const PRIOR: Self =
-        Self([210, 310, 660, 480, 200, 120, 130, 400, 240, 70, 1_290, 1_810, 1_080, 340, 80, 20]);
+        Self([210, 310, 760, 520, 200, 120, 130, 400, 240, 70, 1_290, 1_810, 1_080, 340, 80, 20]);
 
     /// Those of a published calibration.
     #[must_use]

@@ -19,7 +19,7 @@ use planning::plan::PrivatePlan;
 use vault::stay::SPELLS_MAX;
 
 /// How far the constants of a network are expected to lie from the prior, as a share: all together, and each beside that.
-const SPREAD: [f64; 2] = [0.3, 0.25];
+const SPREAD: [f64; 2] = [0.18, 0.25];
 
 /// The variance of a loss among people, for each row a day that weights put back.
 const SCATTER: f64 = 0.5;
