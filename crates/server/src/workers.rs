@@ -306,7 +306,7 @@ fn ended(count: &Counter, cause: Error) -> Error {
 /// The error for a statement that ended its worker.
 fn spent() -> Error {
     Error::fault(Code::F15, "the statement needed too much memory or time")
-        .allowed("1 GB, one minute of processor time, 90 s")
+        .allowed("1.5 GB, one minute of processor time, 90 s")
         .remedy("ask for fewer rows or shorter texts, or aggregate them")
 }
 

@@ -27,6 +27,7 @@ mod wires {
     mod places;
     mod protocol;
     mod raw;
+    mod repeats;
     mod replay;
     mod roles;
     mod serving;

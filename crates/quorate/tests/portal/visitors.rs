@@ -109,7 +109,8 @@ fn write_days(folder: &Path, first: Date, days: usize) {
         let visitors =
             [date(2026, 1, 1), date(2026, 10, 5)].iter().filter(|it| day >= **it).count() * 300
                 + 600;
-        let midnight = format!("{day}T00:00:00Z").parse::<jiff::Timestamp>().unwrap().as_millisecond();
+        let midnight =
+            format!("{day}T00:00:00Z").parse::<jiff::Timestamp>().unwrap().as_millisecond();
         let mut events = "subscriber_id,event_time,cell_id,mcc\n".to_owned();
         for who in 0..1_200 {
             for hour in [1, 3].into_iter().chain(6..23) {

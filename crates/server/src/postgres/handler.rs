@@ -175,7 +175,8 @@ impl Handler {
         let reading = async {
             let asker = session.asker();
             let told = self.service.read(&asker, session, sql).await;
-            told.inspect(|_| self.service.count_use(&asker.user, access::UseKind::Statement)).map_err(|cause| wrong::of_ours(&cause))
+            told.inspect(|_| self.service.count_use(&asker.user, access::UseKind::Statement))
+                .map_err(|cause| wrong::of_ours(&cause))
         };
         let told = match session.statement_timeout() {
             None => reading.await?,

@@ -97,7 +97,7 @@ pub fn sweep(instance: &Instance, manifest: &Manifest, when: WhileRead) -> Resul
     }
     let own = std::iter::once(vault.join("manifest.json"));
     let named: BTreeSet<PathBuf> = manifest.files().map(|it| vault.join(it)).chain(own).collect();
-    let derived = super::shelf::current_prefixes(manifest);
+    let derived = super::shelf::state::current_prefixes(manifest);
     let is_derived = |file: &Path| {
         let name = file.strip_prefix(vault).unwrap_or(file).to_string_lossy();
         derived.iter().any(|prefix| name.starts_with(prefix))

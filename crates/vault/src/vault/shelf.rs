@@ -4,6 +4,8 @@
 //! backup has them. A name is authenticated with its table, and begins with digests of the month's state and of the program:
 //! a table is read only for the state that it was derived from, and a sweep removes those of every other state.
 
+pub(super) mod state;
+
 use std::fs;
 use std::path::PathBuf;
 
@@ -14,10 +16,11 @@ use error::{Code, Error, Result, io_error};
 use publication::{Inference, Period};
 use serde::Serialize;
 
+use self::state::{folder_of, state_of};
 use super::Vault;
 use super::batch::Batch;
 use super::cipher::SUFFIX;
-use super::manifest::{Manifest, PeriodRecord};
+use super::manifest::PeriodRecord;
 use super::storage::encode;
 use super::table::{self, Table, TableWriter};
 use crate::instance::free;
@@ -35,32 +38,6 @@ pub struct Shelf {
 
 fn digest(bytes: &[u8]) -> String {
     blake3::hash(bytes).to_hex()[..32].to_owned()
-}
-
-fn folder_of(period: &dyn std::fmt::Display) -> String {
-    format!("{period}/derived/stay")
-}
-
-/// A digest of all that a month's derived rows follow from. An objection leaves it as it is, since a count drops whoever
-/// is excluded after reading. The removal of their rows changes it.
-fn state_of(manifest: &Manifest, record: &PeriodRecord) -> String {
-    let record = PeriodRecord {
-        snapshot: String::new(),
-        named_state: None,
-        pseudonyms: Vec::new(),
-        excluded: None,
-        batches: Vec::new(),
-        ..record.clone()
-    };
-    digest(format!("{record:?} {:?} {:?}", manifest.geography, manifest.sensitive).as_bytes())
-}
-
-/// How the paths of the tables that a sweep keeps begin, relative to the vault.
-pub(super) fn current_prefixes(manifest: &Manifest) -> Vec<String> {
-    let months = manifest.periods.iter();
-    months
-        .map(|(period, record)| format!("{}/{}-", folder_of(period), state_of(manifest, record)))
-        .collect()
 }
 
 /// Stages a month's tables again without the people who are `gone` (ascending), for its record `after` their removal.

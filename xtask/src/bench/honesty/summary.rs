@@ -77,7 +77,7 @@ fn page(results: &[Value]) -> String {
     for (name, what) in WORLDS {
         let _ = writeln!(text, "- `{name}`: {what}.");
     }
-    text.push_str("\nThe real visits are [the Anonymous Microsoft Web Data](tutorial.md).\n");
+    text.push_str("\nThe real visits are [the Anonymous Microsoft Web Data](web.md#your-own-list-of-sites).\n");
     let _ = write!(
         text,
         "{MISSES}\n![Coverage of each row with {PLOTTED_FROM} intervals or more](honesty.svg)\n{}",

@@ -10,7 +10,8 @@ use publication::{Measure, Publication, Row};
 use super::series_notes;
 use super::summary::sparse_tables;
 
-const UNPLANNED: &str = "some tables were neither measured nor charged; `quorate release plan PRODUCT` names them";
+const UNPLANNED: &str =
+    "some tables were neither measured nor charged; `quorate release plan PRODUCT` names them";
 const SPARSE: &str = "a table is withheld, because fewer than half of its groups had enough people";
 const HIDDEN_SUMS: &str =
     "a sum is hidden in most cells; it needs more days, larger places or more importance";
