@@ -133,9 +133,15 @@ export const questions = {
       found.push(`change in per cent ${demo.holds({ value: (lo + hi) / 2, lo, hi }, change)}`);
     }
     await demo.check("site-rivals");
-    const timed = found.filter(it => it.startsWith("minutes")).length;
-    assert(timed, "no site has its minutes");
-    return { found: `${timed} of ${sites.length} have minutes; ${sites[0]}: ${found.slice(0, 3).join("; ")}`, lacks: timed < 2 && "the minutes of a rival" };
+    // A release has the minutes of the largest sites only; those of a category's leaders are a priced question.
+    await build(demo, "analyst", { Category: "News" });
+    await press(page, /See the price of this audience.s time spent/);
+    const price = await pay(demo, "time-price"), timed = [];
+    for (const site of await listed(page)) {
+      const shown = await demo.figure(cellOf(page, site, "minutes"));
+      if (shown.value) timed.push(`${site} ${demo.holds(shown, demo.truthFile("visits.csv").find(it => it.site === site).minutes / users(demo, site))}`);
+    }
+    return { found: `${sites[0]}: ${found.slice(0, 3).join("; ")}. Minutes, ${price}: ${timed.join("; ")}`, lacks: timed.length < 2 && "the minutes of a rival" };
   },
 
   async M5(demo) {

@@ -6,10 +6,10 @@
 use std::error::Error;
 use std::path::Path;
 
+use engine::Instance;
+use engine::policy::Policy;
 use engine::run::{Partner, Program, Run};
-use planning::policy::Policy;
 use query::{Database, QuerySession, SnapshotCache};
-use vault::instance::Instance;
 
 const QUESTION: &str = "SELECT gender, COUNT(DISTINCT subscriber_id) AS people FROM subscriber GROUP BY gender ORDER BY gender";
 

@@ -6,14 +6,12 @@ use std::error::Error;
 use std::fs;
 use std::path::Path;
 
+use engine::policy::Policy;
 use engine::run::{Program, Run};
+use engine::{Instance, SystemClock, product};
 use ingest::IngestOptions;
-use planning::policy::Policy;
-use planning::product;
 use publication::{Period, Publication};
 use simulator::World;
-use vault::clock::SystemClock;
-use vault::instance::Instance;
 
 #[expect(clippy::print_stdout, reason = "an example shows its result")]
 fn main() -> Result<(), Box<dyn Error>> {

@@ -1,7 +1,7 @@
 //! The operator's street map: one PMTiles archive, of which browsers read byte ranges.
 //!
 //! The server reads only the header, so that a file which no browser could draw is refused at the start.
-//! Source: PMTiles version 3 specification, §3.
+//! Source: PMTiles version 3 specification, "Header".
 
 use std::fs::File;
 use std::io::{self, Read};

@@ -28,7 +28,7 @@ pub(super) fn footfall_of_own_zones(scene: &Scene, diary: &Diary, table: &mut Co
 }
 
 fn each_in_districts(scene: &Scene, diary: &Diary, table: &mut Counter, add: AddStay) {
-    let work = super::trips::workplace(scene, diary);
+    let work = workplace(scene, diary);
     let mut districts = scene.places_of(diary);
     districts.sort_unstable_by_key(|zones| &zones.district);
     districts.dedup_by_key(|zones| &zones.district);
@@ -53,7 +53,7 @@ fn each_in_districts(scene: &Scene, diary: &Diary, table: &mut Counter, add: Add
 }
 
 fn each_in_own_zones(scene: &Scene, diary: &Diary, table: &mut Counter, add: AddStay) {
-    let work = super::trips::workplace(scene, diary);
+    let work = workplace(scene, diary);
     for (name, sectors) in scene.choices.own_zones {
         let contains = |spot| sectors.contains(&scene.zones(spot).sector);
         for stay in &stays_in(diary, contains) {
@@ -82,7 +82,7 @@ pub(super) fn pairs_of_places(scene: &Scene, diary: &Diary, table: &mut Counter)
 }
 
 pub(super) fn at_full_hours(scene: &Scene, diary: &Diary, table: &mut Counter) {
-    let work = super::trips::workplace(scene, diary);
+    let work = workplace(scene, diary);
     // A part of the day is counted at its middle, and a whole day at 13:00.
     let hours: Vec<u8> = match (table.has("hour"), table.has("daypart")) {
         (true, _) => (0..24).collect(),
@@ -156,4 +156,25 @@ fn add_stay(stay: &Stay, labels: &[(&'static str, &str)], table: &mut Counter) {
     }
     let sums = &[("rows", 1.0), ("minutes", length(stay))];
     table.add(&Fact { day: Some(stay.day), hour: hour_of(stay.minutes.start), labels, sums });
+}
+
+/// The workplace as the products define it; whoever works only by night has none.
+pub(super) fn workplace(scene: &Scene, diary: &Diary) -> Option<usize> {
+    diary.work.filter(|spot| is_daytime_workplace(scene, diary, *spot))
+}
+
+/// Whether a spot has two working days, and three tenths of the person's time from 09:00 to 17:00 on such days.
+fn is_daytime_workplace(scene: &Scene, diary: &Diary, spot: usize) -> bool {
+    let (mut all_minutes, mut minutes_there, mut days_there) = (0, 0, 0_u32);
+    for stay in diary.stays.iter().filter(|stay| !scene.town.days[usize::from(stay.day)].weekend) {
+        let minutes = stay.minutes.end.min(17 * 60).saturating_sub(stay.minutes.start.max(9 * 60));
+        all_minutes += minutes;
+        if stay.spot == spot && minutes > 0 {
+            minutes_there += minutes;
+            days_there |= 1 << stay.day;
+        }
+    }
+    let days_needed: u32 =
+        scene.town.days.iter().filter(|day| !day.weekend).take(2).map(|_| 1).sum();
+    days_there.count_ones() >= days_needed.max(1) && 10 * minutes_there >= 3 * all_minutes
 }

@@ -1,6 +1,6 @@
 //! The ways that people really took, and their routines. Source: products §10.
 
-use super::stays::length;
+use super::stays::{length, workplace};
 use super::{Scene, hour_of};
 use crate::diary::{Diary, Stay};
 use crate::score::bands::{RADIUS_BY_KM, TRIP_BY_KM, TRIPS_A_DAY};
@@ -58,27 +58,6 @@ pub(super) fn each_trip(scene: &Scene, diary: &Diary, table: &mut Counter) {
             sums: &[("rows", 1.0), ("average_day", 1.0), ("kilometres", km)],
         });
     }
-}
-
-/// The workplace as the products define it; whoever works only by night has none.
-pub(super) fn workplace(scene: &Scene, diary: &Diary) -> Option<usize> {
-    diary.work.filter(|spot| is_daytime_workplace(scene, diary, *spot))
-}
-
-/// Whether a spot has two working days, and three tenths of the person's time from 09:00 to 17:00 on such days.
-fn is_daytime_workplace(scene: &Scene, diary: &Diary, spot: usize) -> bool {
-    let (mut all_minutes, mut minutes_there, mut days_there) = (0, 0, 0_u32);
-    for stay in diary.stays.iter().filter(|stay| !scene.town.days[usize::from(stay.day)].weekend) {
-        let minutes = stay.minutes.end.min(17 * 60).saturating_sub(stay.minutes.start.max(9 * 60));
-        all_minutes += minutes;
-        if stay.spot == spot && minutes > 0 {
-            minutes_there += minutes;
-            days_there |= 1 << stay.day;
-        }
-    }
-    let days_needed: u32 =
-        scene.town.days.iter().filter(|day| !day.weekend).take(2).map(|_| 1).sum();
-    days_there.count_ones() >= days_needed.max(1) && 10 * minutes_there >= 3 * all_minutes
 }
 
 pub(super) fn commute(scene: &Scene, diary: &Diary, table: &mut Counter) {
