@@ -78,10 +78,12 @@ async function savedFlows(demo, table, [from, to], labels) {
   }
   for (const row of rows) row.truth = sum(demo.truth("trips", table, "average_day", { ...labels, [from]: row[from], [to]: row[to] }));
   const isNear = it => demo.isNear({ value: Number(it.trips_a_day), lo: Number(it.range_low), hi: Number(it.range_high) }, it.truth);
-  const held = rows.filter(it => it.truth >= it.range_low && it.truth <= it.range_high).length;
-  const said = `${held} of ${rows.length} ranges hold, and the total is ${(sum(rows, "trips_a_day") / sum(rows, "truth")).toFixed(2)} of the truth`;
-  assert(sum(rows, "trips_a_day") > 0, said);
-  return { rows, said, isRight: rows.filter(isNear).length >= 0.8 * rows.length };
+  // A pair may have its people published, and its trips hidden.
+  const shown = rows.filter(it => Number(it.trips_a_day) > 0), ratio = sum(shown, "trips_a_day") / sum(shown, "truth");
+  const held = shown.filter(it => it.truth >= it.range_low && it.truth <= it.range_high).length;
+  const said = `${shown.length} of ${rows.length} pairs have trips, ${held} ranges hold, and the total is ${ratio.toFixed(2)} of the truth`;
+  assert(shown.length, said);
+  return { rows, said, isRight: shown.filter(isNear).length >= 0.8 * rows.length && Math.abs(ratio - 1) <= 0.25 };
 }
 
 /** The answer of a weekday's matrices, one for each of some values of a key. */
@@ -91,7 +93,7 @@ async function matrices(demo, table, key, codes) {
     await choose(demo.page, "Time and purpose", `weekday ${code}`);
     const { said, isRight } = await savedFlows(demo, table, ["origin", "destination"], { day_type: "weekday", [key]: code });
     found.push(`${code}: ${said}`);
-    if (!isRight) wrong.push(`${code}, which is too far from the truth`);
+    if (!isRight) wrong.push(`${code}, which is mostly hidden or too far from the truth`);
   }
   return { found: found.join("; "), lacks: wrong.join("; ") };
 }

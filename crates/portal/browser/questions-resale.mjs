@@ -87,7 +87,7 @@ export const questions = {
     await demo.enter("Enter as reseller");
     await press(page, "Your name and logo");
     await page.getByLabel("Name", { exact: true }).fill("Town Insight & Co");
-    await page.getByLabel("Logo").setInputFiles(path.join(import.meta.dirname, "../../quorate/src/demo/logo.png"));
+    await page.getByLabel("Logo").setInputFiles(path.join(demo.repository, "crates/quorate/src/demo/logo.png"));
     await press(page, /^Save$/);
     await demo.check("brand");
     await demo.search("LU1", /LU1/);

@@ -50,7 +50,7 @@ function holds({ value, lo, hi }, real) {
 
 function demoAt(page, width) {
   return {
-    page, width, folder, origin, browser, truth, truthFile, figure, holds, isNear,
+    page, width, repository, folder, origin, browser, truth, truthFile, figure, holds, isNear,
     run: (...args) => execFileSync(program, args, { cwd: path.join(folder, "data"), encoding: "utf8", stdio: "pipe" }),
     check: name => audit(page, name, [width]),
     async enter(name) {
