@@ -178,6 +178,8 @@ def commuters(root: Path) -> None:
     places = ", ".join(f"'{code}'" for code in week.truth.commuters.index.unique(1))
     sql = f"SELECT COUNT(*) AS people FROM routine WHERE work_lad IN ({places})"
     seen = json.loads(week.quorate("--json", "query", "--within", 50, sql))["rows"][0]["people"]
+    if pairs.rows.isna().all():
+        return
     weight = pairs.rows.sum() / pairs.people[pairs.rows.notna()].sum()
     print(f"all commuters of a week: {seen * weight / week.truth.commuters.sum():.2f}", flush=True)
 

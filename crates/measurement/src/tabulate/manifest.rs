@@ -67,7 +67,7 @@ pub fn manifest(released: &Released, id: &str, code_hash: &str, created: &str) -
     let days = Days::of(&plan.snapshot, &plan.period.to_string());
     Ok(Manifest {
         schema: Manifest::SCHEMA,
-        levels: std::collections::BTreeMap::new(),
+        levels: plan.codes.levels().by_role(),
         id: id.to_owned(),
         product: plan.subject.to_string(),
         edition: plan.edition,
