@@ -9,7 +9,7 @@ use reference::coin;
 
 use super::Piece;
 use super::rows::{Habit, Life, row_of};
-use crate::count::derived_row::{DerivedRow, VISITOR, time};
+use crate::count::derived_row::{DerivedRow, VISITOR, WORKER, time};
 use crate::count::layout::part;
 
 /// The hours at which a silence says nothing about where somebody is. At night, a silent phone is mostly at home.
@@ -63,6 +63,10 @@ pub fn impute_silent_hours(rows: &mut [u64], seen_hours: &SeenHours, token: u32)
         };
         let donor = rows[usize::from(donors.positions[(first + donors.given) % donors.count])];
         donors.given += 1;
+        // Long stays at work fill their own silences. Repeating them too made a centre's gain by day a fifth too high.
+        if part(donor, Dimension::Segment) == usize::from(WORKER) {
+            continue;
+        }
         let day = u16::try_from(part(row, Dimension::Day)).unwrap_or_default();
         rows[position] = DerivedRow::unpack(donor).with(Dimension::Day, day).pack();
     }
