@@ -49,7 +49,7 @@ fn questions(sizes: &[Value]) -> String {
 ## Questions
 
 New questions about one district, each by `quorate query`, in the same runs: processor seconds, and their part of the earlier program's.
-The first question about stays after a load [derives and keeps the month](design/scale.md#counting).
+The first question about stays after a load by hand [derives and keeps the month](design/scale.md#counting).
 Target: a twentieth of the earlier time for a day, and a quarter for the month.
 
 | SIMs, days | {} |
