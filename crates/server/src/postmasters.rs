@@ -24,8 +24,8 @@ use error::{Code, Error, Result};
 use query::{Database, Released};
 use tokio::sync::{OnceCell, Semaphore, SemaphorePermit};
 
+pub use self::database::{LedgerProgress, Readable, Reading};
 use self::database::{PrivateDatabase, connect, failed};
-pub use self::database::{Readable, Reading};
 use crate::keeper::{READY, Share, children};
 use crate::mirror::quoted;
 use crate::workers::Launch;

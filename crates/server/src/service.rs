@@ -286,7 +286,7 @@ impl Service {
             role: postmasters::role(asker.user.name.as_str()),
             agreed: reader.agreed().clone(),
             session,
-            withdrawals: self.withdrawals().await?,
+            ledger: self.ledger_progress().await?,
         };
         // It is kept for all sessions of a user, whatever purpose each declares.
         let asker = Asker { purpose: String::new(), ..asker.clone() };

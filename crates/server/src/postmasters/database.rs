@@ -39,7 +39,13 @@ pub struct Reading {
     pub agreed: Agreed,
     /// The process of the session that reads; 0 before there is one.
     pub session: i32,
-    /// How many releases were ever withdrawn.
+    pub ledger: LedgerProgress,
+}
+
+/// How many entries the ledger has, and how many of them withdraw a release.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub struct LedgerProgress {
+    pub entries: usize,
     pub withdrawals: usize,
 }
 
@@ -54,7 +60,7 @@ struct Followed {
     at: Instant,
     released: Arc<Released>,
     agreed: Agreed,
-    withdrawals: usize,
+    ledger: LedgerProgress,
     /// Whether no session kept a table from being dropped.
     is_complete: bool,
 }
@@ -127,7 +133,7 @@ impl PrivateDatabase {
         })
     }
 
-    /// Updates it to what `read` returns, given the releases that it has. After a withdrawal or a change of the agreement
+    /// Updates it to what `read` returns, given the releases that it has. After a release, a withdrawal or a change of the agreement
     /// that happens at once, and every session ends that could still read withdrawn rows.
     pub async fn follow<F: Future<Output = Result<Readable>>>(
         &mut self,
@@ -135,9 +141,10 @@ impl PrivateDatabase {
         read: impl FnOnce(Option<Arc<Released>>) -> F,
     ) -> Result<Arc<Released>> {
         let last = self.followed.as_ref();
-        let has_withdrawal = last.is_some_and(|it| it.withdrawals != reading.withdrawals);
+        let has_withdrawal =
+            last.is_some_and(|it| it.ledger.withdrawals != reading.ledger.withdrawals);
         let last = last.filter(|it| it.agreed == reading.agreed);
-        if let Some(last) = last.filter(|it| it.at.elapsed() < AGE && !has_withdrawal) {
+        if let Some(last) = last.filter(|it| it.at.elapsed() < AGE && it.ledger == reading.ledger) {
             return Ok(Arc::clone(&last.released));
         }
         let Readable { released, catalog } =
@@ -158,13 +165,11 @@ impl PrivateDatabase {
                 self.client = connect(&self.folder, self.database).await.map_err(failed)?;
             }
         }
-        let (at, agreed, withdrawals) =
-            (Instant::now(), reading.agreed.clone(), reading.withdrawals);
         self.followed = Some(Followed {
-            at,
+            at: Instant::now(),
             released: Arc::clone(&released),
-            agreed,
-            withdrawals,
+            agreed: reading.agreed.clone(),
+            ledger: reading.ledger,
             is_complete,
         });
         Ok(released)

@@ -8,6 +8,7 @@ use ledger::Record;
 use register::{MANIFEST, PROOF, proof_of};
 
 use super::{Asker, Service, stopped, told_of_trail};
+use crate::postmasters::LedgerProgress;
 
 impl Service {
     /// The published releases whose files a user may have, newest last.
@@ -31,11 +32,13 @@ impl Service {
         listed.await.map_err(|_| stopped())?
     }
 
-    /// How many releases were ever withdrawn: a cache of released rows is stale when this changes.
-    pub(crate) async fn withdrawals(&'static self) -> Result<usize> {
+    /// How far the ledger has come: a cache of released rows may be stale when this changes.
+    pub(crate) async fn ledger_progress(&'static self) -> Result<LedgerProgress> {
         let history = tokio::task::spawn_blocking(|| self.run.history());
         let history = history.await.map_err(|_| stopped())??;
-        Ok(history.entries().iter().filter(|it| matches!(it.record, Record::Withdrawal(_))).count())
+        let withdrawals =
+            history.entries().iter().filter(|it| matches!(it.record, Record::Withdrawal(_)));
+        Ok(LedgerProgress { entries: history.entries().len(), withdrawals: withdrawals.count() })
     }
 
     /// Records that a user receives a file: the ledger names the partner, and the audit log the user.
