@@ -2,11 +2,13 @@
 //!
 //! The allowances are empirical, and no 95 % intervals: docs/place-accuracy.md and docs/audience-accuracy.md have their measurement.
 
+mod method_2;
+
 use crate::dimension::bands::{DISTANCES, PASSER, STAYERS};
 use crate::dimension::{ALL, Dimension};
 use crate::estimate::{Estimate, Ratio};
-use crate::inference::Inference;
-use crate::missing::Days;
+use crate::inference::{Inference, is_footfall};
+use crate::manifest::Manifest;
 use crate::view::{Measure, View};
 
 /// The suffixes of the two columns of a range.
@@ -14,6 +16,9 @@ pub const RANGE_ENDS: [&str; 2] = ["_range_lo", "_range_hi"];
 
 /// The share of unseen trips that is assumed until it is measured: that of call records.
 const UNSEEN_UNKNOWN: f64 = 0.6;
+
+/// The share by which a small place may be off because its masts serve its neighbours too.
+const MISPLACED: f64 = 0.25;
 
 /// The label that a cell has in a dimension, if it has one.
 pub type Bin<'cell> = &'cell dyn Fn(Dimension) -> Option<&'cell str>;
@@ -25,6 +30,13 @@ fn is_mostly_missed(dimension: Dimension, label: &str) -> bool {
         Dimension::Segment | Dimension::ZoneSegment => label == PASSER,
         _ => false,
     }
+}
+
+/// Whether a cell's trips end in another place than they began.
+fn is_between_places(bin: Bin<'_>) -> bool {
+    use Dimension as D;
+    let ends = [(D::OriginLad, D::DestinationLad), (D::Origin, D::Destination)];
+    ends.into_iter().any(|(from, to)| bin(from).zip(bin(to)).is_some_and(|(from, to)| from != to))
 }
 
 /// What pages and exports call a bin that is a lower bound; `None` for any other.
@@ -42,13 +54,16 @@ pub struct Allowance {
     scope: Scope,
     /// The fewer days are loaded, the more people never show where they go.
     is_of_few_days: bool,
-    /// The share by which a place may be off because its masts serve its neighbours too.
-    misplaced: f64,
+    /// The keys that are census areas or hexagons. Postcode districts and authorities follow towns, but these are smaller or
+    /// cut through them.
+    small_places: &'static [Dimension],
+    /// Ranges are computed when figures are read, so stored ones keep the allowances that they were published with.
+    is_of_method_2: bool,
 }
 
 /// Whom the cells of a release count, beyond what their labels say.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) enum Scope {
+enum Scope {
     /// Those who meet the conditions of a question.
     Unknown,
     Everybody,
@@ -71,39 +86,46 @@ impl Allowance {
     /// That of a release.
     #[must_use]
     pub fn of(inference: &Inference) -> Self {
+        Self::of_view(inference.view, inference.density().map_or(UNSEEN_UNKNOWN, |it| it.unseen))
+    }
+
+    fn of_view(view: View, unseen: f64) -> Self {
         Self {
-            view: inference.view,
-            unseen: inference.density().map_or(UNSEEN_UNKNOWN, |it| it.unseen),
+            view,
+            unseen,
             web: WebError::default(),
             scope: Scope::Unknown,
             is_of_few_days: false,
-            misplaced: 0.0,
+            small_places: &[],
+            is_of_method_2: false,
         }
     }
 
-    /// The same for a release of these people and so many days.
-    pub(crate) fn in_release(self, scope: Scope, days: Option<&Days>) -> Self {
-        Self { scope, is_of_few_days: days.is_some_and(|days| days.loaded < 14), ..self }
-    }
-
-    /// The same for census areas and hexagons. Postcode districts follow towns, but these are smaller or cut through them.
-    pub(crate) const fn in_small_places(self) -> Self {
-        Self { misplaced: 0.25, ..self }
+    /// That of the stays of a release or an answer, if it infers any.
+    pub(crate) fn of_stays(manifest: &Manifest) -> Option<Self> {
+        let usual = Self::of(manifest.inference.as_ref()?);
+        if manifest.method.get() == 2 {
+            return Some(Self { is_of_method_2: true, ..usual });
+        }
+        let scope = match &manifest.question {
+            Some(_) => Scope::Unknown,
+            None if is_footfall(&manifest.product) => Scope::NonResidents,
+            None => Scope::Everybody,
+        };
+        let small_places: &[Dimension] = if scope == Scope::Unknown || manifest.levels.is_empty() {
+            &[]
+        } else if manifest.levels.get("lad").is_some_and(|name| name.starts_with("h3_")) {
+            &[Dimension::PresentIn, Dimension::PresentLad]
+        } else {
+            &[Dimension::PresentIn]
+        };
+        let is_of_few_days = manifest.days().is_some_and(|days| days.loaded < 14);
+        Some(Self { scope, is_of_few_days, small_places, ..usual })
     }
 
     /// That of web figures, which may be by stays too.
     pub(crate) fn of_web(web: WebError, of_stays: Option<Self>) -> Self {
-        of_stays.map_or(
-            Self {
-                view: View::Visit,
-                unseen: 0.0,
-                web,
-                scope: Scope::Unknown,
-                is_of_few_days: false,
-                misplaced: 0.0,
-            },
-            |own| Self { web, ..own },
-        )
+        Self { web, ..of_stays.unwrap_or_else(|| Self::of_view(View::Visit, 0.0)) }
     }
 
     /// Whether the figures lack the customers who gave no consent.
@@ -123,14 +145,16 @@ impl Allowance {
     ) -> [Option<i64>; 2] {
         let Ratio { value, lo, hi } = figure.into();
         // Most present people are at home, where the address corrects the mast.
-        let is_by_mast = self.view != View::Present
-            && [Dimension::PresentIn, Dimension::PresentLad]
-                .into_iter()
-                .any(|it| bin(it).is_some());
-        let misplaced = if is_by_mast { self.misplaced } else { 0.0 };
+        let is_by_mast =
+            self.view != View::Present && self.small_places.iter().any(|key| bin(*key).is_some());
+        let misplaced = if is_by_mast { MISPLACED } else { 0.0 };
         let share = |[least, more]: Share| least + more * self.unseen;
         let width = |noise: f64, share: f64| noise.hypot(value * share);
-        let (below, above) = self.shares(measure, bin);
+        let (below, above) = if self.is_of_method_2 {
+            method_2::shares(self.view, measure, bin)
+        } else {
+            self.shares(measure, bin)
+        };
         let below = share(below).hypot(misplaced);
         let above = above.map(|it| share(it) + misplaced * (1.0 + share(it)));
         // A connection stays open for longer or shorter than somebody looks.
@@ -154,10 +178,6 @@ impl Allowance {
                 || self.view == View::Migration
                 || measure == Some(Measure::Observed)
                 || (measure == Some(Measure::Minutes) && self.web.lacks_durations);
-        let ends = [(D::OriginLad, D::DestinationLad), (D::Origin, D::Destination)];
-        let is_apart = ends
-            .into_iter()
-            .any(|(from, to)| bin(from).zip(bin(to)).is_some_and(|it| it.0 != it.1));
         let has_any = |dimensions: &[D]| dimensions.iter().any(|own| bin(*own).is_some());
         let are_at_home = [(D::PresentLad, D::Lad), (D::PresentIn, D::District)]
             .into_iter()
@@ -203,7 +223,9 @@ impl Allowance {
             | (View::Stay | View::ZonePresence, Some(Measure::Minutes)) => PRESENT,
             (View::Stay | View::ZonePresence, Some(_)) if bin(D::Dwell).is_some() => LENGTHS,
             (View::Stay | View::ZonePresence, Some(_)) => STAYS,
-            (View::Trip, Some(_)) if bin(D::DistanceBand).is_some() || is_apart => TRIPS,
+            (View::Trip, Some(_)) if bin(D::DistanceBand).is_some() || is_between_places(bin) => {
+                TRIPS
+            }
             (View::Trip, Some(_)) => TRIPS_WITH_SHORT,
             (View::Routine | View::Inbound | View::Outbound, _) => ANCHORS,
             (_, None) if STAYERS[..2].iter().any(|it| segment == Some(it)) => ANCHORS,

@@ -8,9 +8,8 @@ use std::num::NonZeroU32;
 
 use serde::{Deserialize, Serialize};
 
-use crate::inference::is_footfall;
 use crate::manifest::Manifest;
-use crate::range::{Allowance, Scope, WebError};
+use crate::range::{Allowance, WebError};
 
 const VERSION: &str = "site_list_version";
 const DIGEST: &str = "site_list";
@@ -171,17 +170,7 @@ impl Allowance {
     #[doc(hidden)]
     #[must_use]
     pub fn of_release(manifest: &Manifest) -> Option<Self> {
-        let scope = match &manifest.question {
-            Some(_) => Scope::Unknown,
-            None if is_footfall(&manifest.product) => Scope::NonResidents,
-            None => Scope::Everybody,
-        };
-        let of_stays = manifest
-            .inference
-            .as_ref()
-            .map(|inference| Self::of(inference).in_release(scope, manifest.days().as_ref()));
-        let has_small_places = scope != Scope::Unknown && !manifest.levels.is_empty();
-        let of_stays = of_stays.map(|it| if has_small_places { it.in_small_places() } else { it });
+        let of_stays = Self::of_stays(manifest);
         let Some(method) = WebMethod::of(manifest) else { return of_stays };
         Some(Self::of_web(WebError::of(&method), of_stays))
     }

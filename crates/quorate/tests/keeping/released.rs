@@ -1,5 +1,6 @@
 //! Data folders that released versions wrote: what was paid for stays free and identical, unless it was wrong.
 
+use std::collections::BTreeSet;
 use std::fs;
 
 use serde_json::Value;
@@ -66,4 +67,38 @@ fn each_level_has_a_table_with_names_and_a_sum_across_levels_gets_a_notice() {
     assert!(all.1 && !own.1 && all.0 != own.0);
     let named = world.data(&["query", "SELECT area_name FROM released.residents__area"]);
     assert_eq!(named["rows"][0]["area_name"], Value::from("Halifax"));
+}
+
+/// Ranges are computed when a table is read, and its file has those that its own version printed.
+#[test]
+fn stored_figures_keep_the_ranges_that_they_were_published_with() {
+    let (world, mut compared) = (World::older(ARCHIVES[2]), 0);
+    world.data(&["upgrade"]);
+    for folder in fs::read_dir(world.path("data/releases")).unwrap().map(Result::unwrap) {
+        let file = fs::read_to_string(folder.path().join("data.csv")).unwrap_or_default();
+        let mut lines = file.lines().map(|line| line.split(',').collect::<Vec<_>>());
+        let header = lines.next().unwrap_or_default();
+        let Some(low) = header.iter().position(|column| *column == "people_range_lo") else {
+            continue;
+        };
+        // Labels may have commas, so columns are counted from the end.
+        let ends = lines.map(|line| {
+            [0, 1].map(|end| line[line.len() - header.len() + low + end].parse::<i64>().ok())
+        });
+        let then: BTreeSet<_> = ends.filter(|[low, _]| low.is_some()).collect();
+        let name = folder.file_name().into_string().unwrap();
+        let sql = format!(
+            "SELECT people_range_lo AS lo, people_range_hi AS hi FROM released.{} WHERE people > 0",
+            name.split('-').next().unwrap()
+        );
+        let answer = world.data(&["query", &sql]);
+        let now = answer["rows"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .map(|row| ["lo", "hi"].map(|end| row[end].as_i64()));
+        assert_eq!(now.collect::<BTreeSet<_>>(), then, "{name}");
+        compared += then.len();
+    }
+    assert!(compared >= 5, "{compared}");
 }
