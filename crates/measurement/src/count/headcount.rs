@@ -14,7 +14,7 @@ use publication::{Measure, View};
 use serde::{Deserialize, Serialize};
 
 use super::derived_row::WORKER;
-use super::layout::part;
+use super::layout::{AMOUNT, part, take};
 use super::person::Person;
 use super::weighting::{UNSEEN_UNITS, WEIGHT_UNITS};
 
@@ -23,7 +23,10 @@ const WORKER_DAY: u64 = 120;
 const VISITOR_DAY: u64 = 640;
 /// The stays that are found are the longer ones, and they fill the silences around them; so hours lack less than days.
 const VISITOR_HOUR: u64 = 160;
+const VISITOR_DAYPART: u64 = 300;
 const VISITOR_OF_ONE_DAY: u64 = 500;
+/// Near the home or workplace one sighting is taken for an echo, so such a visit is found only if it is seen twice.
+const NEARBY_VISITOR_OF_ONE_DAY: u64 = 2_000;
 
 /// A workplace must be seen on two days, so a commuter weighs 1 + c·(u / working days)². In hundredths.
 const COMMUTER: u64 = 2_800;
@@ -37,6 +40,8 @@ pub enum Headcount {
     OfDate,
     /// Non-residents at a full hour.
     AtHour,
+    /// Non-residents at any full hour of a part of the day.
+    InDaypart,
     /// Non-residents with a stay of some length, who weigh as much as that stay.
     ByLength,
     /// People with a workplace, found in so many working days.
@@ -49,6 +54,8 @@ pub struct SeenInCell {
     /// A bit for each day.
     days: u32,
     is_worker: bool,
+    /// Whether a stay lies beyond the echoes of home and workplace.
+    is_far: bool,
     stay_weight: u64,
 }
 
@@ -58,6 +65,7 @@ impl SeenInCell {
     pub fn add(&mut self, row: u64, stay_weight: u64) {
         self.days |= 1 << part(row, Dimension::Day);
         self.is_worker |= part(row, Dimension::Segment) == usize::from(WORKER);
+        self.is_far |= take(row, &AMOUNT) == 0;
         self.stay_weight = self.stay_weight.max(stay_weight);
     }
 }
@@ -74,6 +82,8 @@ impl Headcount {
             Some(Self::ByLength)
         } else if is_by(Dimension::Hour) {
             Some(Self::AtHour)
+        } else if is_by(Dimension::Daypart) {
+            Some(Self::InDaypart)
         } else if is_by(Dimension::Day) {
             Some(Self::OfDate)
         } else {
@@ -100,7 +110,9 @@ impl Headcount {
             Self::ByLength => seen.stay_weight.saturating_sub(WEIGHT_UNITS),
             _ if seen.is_worker => WORKER_DAY * unseen,
             Self::AtHour => VISITOR_HOUR * unseen,
-            Self::OfMonth if !counts_days => VISITOR_OF_ONE_DAY * unseen,
+            Self::InDaypart => VISITOR_DAYPART * unseen,
+            Self::OfMonth if !counts_days && seen.is_far => VISITOR_OF_ONE_DAY * unseen,
+            Self::OfMonth if !counts_days => NEARBY_VISITOR_OF_ONE_DAY * unseen,
             Self::OfMonth | Self::OfDate => VISITOR_DAY * unseen,
         };
         // Noise and the smallest published sum grow with the heaviest people. So weights end early, and the constants make up for it.

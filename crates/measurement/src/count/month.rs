@@ -2,7 +2,7 @@
 //!
 //! (1) The masts at which the person was seen become places (`places`). (2) The night home and the workplace are found
 //! (`anchors`). (3) Visits fill the silences (`visits`). (4) Each place gets a sector: the person's coin draws one from
-//! its mast's shares, unless it is the home and serves the address. (5) The rows of the view follow (`rows`).
+//! its mast's shares, unless it is the home and lies near the address. (5) The rows of the view follow (`rows`).
 //! Guarantee: the rows depend on this person's segments and attributes, the public network and the list of loaded days,
 //! and on nothing else. Proof: tally.md. Source: products §10.
 
@@ -420,10 +420,10 @@ impl Lived<'_> {
                 rows.extend(migration::row(migration::home(&anchors, ground), earlier, ground));
             }
             View::Stay if of.form == RowForm::Footfall => {
-                life.stays(habits, middles, |time, row| rows::append_footfall(time, row, rows));
+                life.stays(habits, middles, |time, row| life.append_footfall(time, row, rows));
             }
             View::ZonePresence if of.form == RowForm::Footfall => {
-                life.in_zones(tally, |time, row| rows::append_footfall(time, row, rows));
+                life.in_zones(tally, |time, row| life.append_footfall(time, row, rows));
             }
             View::Stay => rows.extend_from_slice(stays),
             View::LocatedVisit => life.hours_of_stays(rows),

@@ -8,8 +8,10 @@
 use std::cmp::Reverse;
 use std::ops::Range;
 
+use reference::Point;
+
 use super::clock::Clock;
-use super::places::Places;
+use super::places::{ECHO_M, Places};
 use super::{Ground, Piece, Sighting, Spot, serves};
 use crate::count::person::Person;
 use vault::stay::HOUR_STEPS;
@@ -122,7 +124,13 @@ impl Anchors {
                 && 2 * hours[it].by_night >= all(|it| it.by_night)
         });
         let home = home.and_then(anchor).map(|it| {
-            let is_address = places.masts(it.place).any(|it| serves(it, address, network));
+            // The nearest mast serves a real phone only one time in five, so a tile often misses a small zone.
+            let ends = ground
+                .sector(address)
+                .map(|own| Point::new(own.lat, own.lon))
+                .zip(network.point(it.mast));
+            let is_address = ends.is_some_and(|(address, mast)| address.distance_m(mast) <= ECHO_M)
+                || places.masts(it.place).any(|it| serves(it, address, network));
             Anchor { sector: if is_address { address } else { it.sector }, ..it }
         });
         Self { home, work: work.and_then(anchor), address, is_firm }
@@ -149,6 +157,14 @@ impl Anchors {
             (Some(night), Some(address)) if night.lad == address.lad => 4,
             _ => 5,
         }
+    }
+
+    /// Whether a piece is so near the home or the workplace that a brief sighting there is taken for an echo.
+    pub(super) fn is_within_echo(&self, piece: &Piece, ground: &Ground) -> bool {
+        self.home
+            .iter()
+            .chain(&self.work)
+            .any(|anchor| ground.network.distance_m(anchor.mast, piece.mast) <= ECHO_M)
     }
 
     /// Whether a piece is at the home.

@@ -19,7 +19,7 @@ use vault::stay::{HOUR_STEPS, SegmentKind};
 const RADIUS_M: f64 = 750.0;
 
 /// 3 km: in a city, a resting phone is now and then served from so far, over many nearer masts.
-const ECHO_M: f64 = 3_000.0;
+pub(super) const ECHO_M: f64 = 3_000.0;
 
 /// At the edge of a town, tiles touch those of the next town. So a neighbour counts only within so many times the
 /// spacing of masts at both ends, and a neighbour's neighbour within one more.

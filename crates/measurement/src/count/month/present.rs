@@ -63,7 +63,7 @@ pub fn impute_silent_hours(rows: &mut [u64], seen_hours: &SeenHours, token: u32)
         };
         let donor = rows[usize::from(donors.positions[(first + donors.given) % donors.count])];
         donors.given += 1;
-        // Long stays at work fill their own silences. Repeating them too made a centre's gain by day a fifth too high.
+        // Long stays at work fill their own silences, so repeating them would count workers on their days off too.
         if part(donor, Dimension::Segment) == usize::from(WORKER) {
             continue;
         }

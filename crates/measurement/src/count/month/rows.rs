@@ -94,6 +94,27 @@ impl Life<'_> {
         append(&mut passes.into_iter());
     }
 
+    /// Appends the rows of footfall for a time in one place: one for each full hour in it, or else one without an hour.
+    /// Residents and passers have none. A headcount sums no minutes, so the amount is 1 near the home or workplace, and else 0.
+    pub(super) fn append_footfall(&self, time: &Piece, row: DerivedRow, rows: &mut Vec<u64>) {
+        if ![WORKER, VISITOR].map(usize::from).contains(&part(row.pack(), D::Segment)) {
+            return;
+        }
+        let row = row.adding(self.anchors.is_within_echo(time, self.ground).into());
+        let (local, before) = (&time.day.local, rows.len());
+        let hours = (local.hour(time.start)..=local.hour(time.end)).filter(|&hour| {
+            // The hour that the clocks skip in spring has no step.
+            local
+                .span(hour..hour + 1)
+                .next()
+                .is_some_and(|step| (time.start..time.end).contains(&step))
+        });
+        rows.extend(hours.map(|hour| row.with(D::Hour, hour).pack()));
+        if rows.len() == before {
+            rows.push(row.with(D::Hour, NO_HOUR).pack());
+        }
+    }
+
     /// The habit of the district of a piece; none without a stay there.
     pub(super) fn habit(&self, habits: &[Habit], piece: &Piece) -> Option<Habit> {
         let at = habits.binary_search_by_key(&self.district(piece), |it| it.district);
@@ -291,21 +312,4 @@ pub(super) fn row_of_time(time: &Piece) -> DerivedRow {
     let was_there = time.start == 0 && !time.is_arrival;
     let row = row_of(time, if was_there { NO_HOUR } else { time.day.local.hour(time.start) });
     row.adding(minutes).banded(D::Dwell, minutes).with(D::Night, time.is_at_night())
-}
-
-/// Appends the rows of footfall for a time in one place: one for each full hour in it, or else one without an hour.
-/// Residents and passers have none.
-pub(super) fn append_footfall(time: &Piece, row: DerivedRow, rows: &mut Vec<u64>) {
-    if ![WORKER, VISITOR].map(usize::from).contains(&part(row.pack(), D::Segment)) {
-        return;
-    }
-    let (local, before) = (&time.day.local, rows.len());
-    let hours = (local.hour(time.start)..=local.hour(time.end)).filter(|&hour| {
-        // The hour that the clocks skip in spring has no step.
-        local.span(hour..hour + 1).next().is_some_and(|step| (time.start..time.end).contains(&step))
-    });
-    rows.extend(hours.map(|hour| row.with(D::Hour, hour).pack()));
-    if rows.len() == before {
-        rows.push(row.with(D::Hour, NO_HOUR).pack());
-    }
 }

@@ -1,5 +1,7 @@
 //! Worked examples of months on a line of masts, 2 km apart: each is near its two neighbours, and has a district of its own.
 
+mod estimates;
+
 use jiff::tz::TimeZone;
 use publication::dimension::Dimension as D;
 use reference::{Mast, SectorShare};

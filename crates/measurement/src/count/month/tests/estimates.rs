@@ -1,0 +1,111 @@
+//! People whose true days are known are seen only in part, and the estimates must add up to the truth.
+
+use super::*;
+use crate::count::headcount::{Headcount, SeenInCell};
+use crate::count::weighting::{WEIGHT_UNITS, prior_weight_of_trip, unseen};
+
+fn resident(token: u32) -> Person {
+    Person { token, gender: 0, age_band: 0, sector: sector(0).into(), unseen: unseen(7.5) }
+}
+
+/// The rows of somebody who lives at mast 0.
+fn rows_in(month: &mut Month, view: View, form: RowForm, token: u32, days: &[&str]) -> Vec<u64> {
+    let deriver = Derivation { view, form, zones: Zones::default() }.on(&month.ground);
+    let (days, mut rows) = (days.iter().map(|day| segments(day)).collect::<Vec<_>>(), Vec::new());
+    month.of(resident(token), &days.iter().map(Vec::as_slice).collect::<Vec<_>>()).append(
+        &deriver,
+        &[],
+        &mut rows,
+    );
+    rows
+}
+
+fn rows_at(rows: &[u64], hour: usize, mast: u16) -> usize {
+    let place = usize::from(sector(mast));
+    rows.iter()
+        .filter(|row| part(**row, D::Hour) == hour && part(**row, D::PresentIn) == place)
+        .count()
+}
+
+#[test]
+fn a_crowd_of_which_two_fifths_are_never_seen_is_whole_on_an_average_day() {
+    let (mut month, mut rng) = (Month::new(ground(5..6)), fastrand::Rng::with_seed(1));
+    let mut found = 0;
+    for token in 0..2_000 {
+        // All are at mast 6 from 19:00 to 21:00, and each hour has an event with the chance 0.37.
+        let hours = (0..24).filter(|hour| *hour < 4 || rng.f64() < 0.37);
+        let events: Vec<_> = hours
+            .map(|hour| {
+                format!("?{hour}:25-{hour}:30@{}", if (19..21).contains(&hour) { 6 } else { 0 })
+            })
+            .collect();
+        found += rows_at(
+            &rows_in(&mut month, View::Present, RowForm::AverageDay, token, &[&events.join(" ")]),
+            20,
+            6,
+        );
+    }
+    // The 60 % who were seen would be 1,200.
+    assert!((1_600..2_300).contains(&found), "{found}");
+}
+
+#[test]
+fn a_silent_day_off_does_not_become_a_working_day() {
+    let day_off = "0:00-7:00@0 21:00-24:00@0";
+    let rows = rows_in(
+        &mut Month::new(ground(5..9)),
+        View::Present,
+        RowForm::AverageDay,
+        7,
+        &[COMMUTE, day_off, COMMUTE, day_off],
+    );
+    assert_eq!([6, 0].map(|mast| rows_at(&rows, 13, mast)), [2, 2]);
+}
+
+#[test]
+fn as_many_come_back_from_work_as_go_there() {
+    let [there, back] = rows(View::Trip, 0, &["0:00-7:30@0 8:00-14:00@6 14:30-24:00@0"])[..] else {
+        panic!("two trips")
+    };
+    let [there, back] = [there, back].map(|trip| prior_weight_of_trip(trip, 3.0));
+    assert!(there > 1.2 && (there - back).abs() < 1e-9, "{there}, {back}");
+}
+
+#[test]
+fn a_visit_near_home_also_stands_for_those_that_pass_for_echoes() {
+    let mut ground = (*ground(3..4)).clone();
+    let apart = ground.network.masts().iter().map(|mast| Mast { near: Vec::new(), ..mast.clone() });
+    ground.network = Arc::new(Network::new(apart.collect()));
+    let mut month = Month::new(Arc::new(ground));
+    let mut tenths = |visit: &str| {
+        let rows = rows_in(
+            &mut month,
+            View::Stay,
+            RowForm::Footfall,
+            7,
+            &[&format!("0:00-10:00@0 {visit} 14:00-24:00@0")],
+        );
+        let mut seen = SeenInCell::default();
+        seen.add(*rows.first()?, 0);
+        Some(10 * Headcount::OfMonth.amount(Measure::Rows, resident(7), seen) / WEIGHT_UNITS)
+    };
+    assert_eq!(["?11:00-11:05@6", "11:00-12:00@6"].map(&mut tenths), [Some(15), Some(15)]);
+    assert_eq!(["?11:00-11:05@1", "11:00-12:00@1"].map(&mut tenths), [None, Some(30)]);
+}
+
+#[test]
+fn whoever_sleeps_near_the_address_lives_there_even_if_the_tile_misses_it() {
+    let (mut ground, address) =
+        ((*ground(5..6)).clone(), &Geography::built_in().sectors[usize::from(sector(0))]);
+    // The line of masts runs north from the address.
+    let moved = ground.network.masts().iter().map(|mast| Mast {
+        lat: address.lat + mast.lon,
+        lon: address.lon,
+        ..mast.clone()
+    });
+    ground.network = Arc::new(Network::new(moved.collect()));
+    let mut month = Month::new(Arc::new(ground));
+    let homes = ["0:00-24:00@1", "0:00-24:00@2"]
+        .map(|day| month.of(resident(7), &[&segments(day)]).night_home());
+    assert_eq!(homes, [0, 2].map(|mast| u32::from(sector(mast))));
+}
