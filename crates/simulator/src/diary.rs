@@ -129,7 +129,7 @@ impl Diary {
         let spot = |place| spot_of(world.seed, phone.account, place);
         let (mut here, mut since) = (self.home, 0);
         for trip in plan.trips(day).into_iter().flatten() {
-            let departure = 60 * u32::from(trip.hour);
+            let departure = 60 * u32::from(trip.hour) + u32::from(trip.minute);
             self.stays.push(Stay { spot: spot(trip.from), day, minutes: since..departure });
             (here, since) = (spot(trip.to), departure + trip.way_ms.div_ceil(60_000));
             if trip.is_commute {

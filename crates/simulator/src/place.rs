@@ -2,7 +2,7 @@
 //!
 //! Nobody is in two places at once, and the way between them takes its time: what happens in an hour
 //! begins when the way from the place before is over, at 40 m/s. A way of more than an hour is not taken.
-//! In a varied world, phones are also used on the way, which is a straight line.
+//! In a varied world, people leave at any minute that lets them arrive within the hour, and phones are also used on the way, which is a straight line.
 
 use crate::chance::{Purpose, stream, whole};
 use crate::customers::{Customer, Hours, Role};
@@ -24,6 +24,8 @@ const WAY_MAX_S: f64 = 3_400.0;
 pub(crate) struct Stay {
     /// Position among the land's homes.
     pub place: u32,
+    /// Milliseconds of the hour until the customer leaves the place before.
+    leaves_ms: u32,
     /// Milliseconds of the hour until the customer is there.
     pub from_ms: u32,
     /// The place of the hour before.
@@ -33,7 +35,7 @@ pub(crate) struct Stay {
 impl Stay {
     /// A whole hour at one place.
     pub const fn at(place: u32) -> Self {
-        Self { place, from_ms: 0, before: place }
+        Self { place, leaves_ms: 0, from_ms: 0, before: place }
     }
 
     /// Where the customer is after some milliseconds of the hour.
@@ -41,8 +43,9 @@ impl Stay {
         if ms >= self.from_ms {
             return self.place;
         }
+        let Some(under_way) = ms.checked_sub(self.leaves_ms) else { return self.before };
         let steps = f64::from(land.steps(self.before, self.place));
-        let step = whole(steps * f64::from(ms) / f64::from(self.from_ms));
+        let step = whole(steps * f64::from(under_way) / f64::from(self.from_ms - self.leaves_ms));
         land.on_the_way(self.before, self.place, step)
     }
 }
@@ -54,8 +57,9 @@ pub(crate) struct Trip {
     pub to: u32,
     /// The position of its day among those of the world.
     pub day: u16,
-    /// The local hour at whose beginning it begins.
+    /// The local hour and the minute at which it begins.
     pub hour: u8,
+    pub minute: u8,
     /// How long it takes.
     pub way_ms: u32,
     pub is_commute: bool,
@@ -72,13 +76,21 @@ pub(crate) struct Plan {
     is_commute: bool,
     /// How long the way there takes.
     way_ms: u32,
+    /// The minute of their hours at which both ways begin.
+    minute: u8,
 }
 
 impl Plan {
     pub fn of(world: &World, land: &Land, customer: &Customer, day: &Day) -> Self {
         let home = customer.home;
-        let mut plan =
-            Self { home, outing: (home, 0, 0), at_night: false, is_commute: false, way_ms: 0 };
+        let mut plan = Self {
+            home,
+            outing: (home, 0, 0),
+            at_night: false,
+            is_commute: false,
+            way_ms: 0,
+            minute: 0,
+        };
         if customer.role == Role::Tablet {
             return plan;
         }
@@ -116,6 +128,12 @@ impl Plan {
         }
         if plan.outing.0 != home {
             plan.way_ms = whole(way_s(plan.outing.0) * 1_000.0);
+            // A match begins at the same time for all.
+            let is_match = [(land.stadium, 17, 23), (land.stadium, 19, 22)].contains(&plan.outing);
+            if world.is_varied && !is_match {
+                plan.minute =
+                    rng.u8(..=u8::try_from(59 - plan.way_ms.div_ceil(60_000)).unwrap_or_default());
+            }
         }
         plan
     }
@@ -124,17 +142,21 @@ impl Plan {
     pub fn trips(&self, day: u16) -> Option<[Trip; 2]> {
         let (away, first, second) = self.outing;
         let (from, to) = if self.at_night { (away, self.home) } else { (self.home, away) };
-        let Self { way_ms, is_commute, .. } = *self;
+        let Self { minute, way_ms, is_commute, .. } = *self;
         (away != self.home).then_some([
-            Trip { from, to, day, hour: first, way_ms, is_commute },
-            Trip { from: to, to: from, day, hour: second, way_ms, is_commute },
+            Trip { from, to, day, hour: first, minute, way_ms, is_commute },
+            Trip { from: to, to: from, day, hour: second, minute, way_ms, is_commute },
         ])
     }
 
     /// Where the customer is in a local hour.
     pub fn stay(&self, hour: u8) -> Stay {
         let [before, place] = [hour.saturating_sub(1), hour].map(|it| self.place(it));
-        Stay { place, from_ms: if before == place { 0 } else { self.way_ms }, before }
+        if before == place {
+            return Stay::at(place);
+        }
+        let leaves_ms = 60_000 * u32::from(self.minute);
+        Stay { place, leaves_ms, from_ms: leaves_ms + self.way_ms, before }
     }
 
     fn place(&self, hour: u8) -> u32 {

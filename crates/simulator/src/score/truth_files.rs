@@ -1,8 +1,7 @@
 //! The true cells behind the scores as files, so that any figure of a page can be held against them.
 //!
 //! `cells.csv` has a row for each cell and figure of a published table, with labels such as `present_in=LU1|day=2026-10-07`.
-//! `crowd.csv` has the people of the first cup match by home, age and gender, `shared.csv` those who stayed in both of two
-//! districts, and `arrivals.csv` the non-residents who arrived from 09:00 to 18:00.
+//! `crowd.csv` has the people of the first cup match by home, age and gender, and `shared.csv` those who stayed in both of two districts.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -28,7 +27,7 @@ pub fn score_and_keep_truth(
     folders: &[PathBuf],
     to: &Path,
 ) -> Result<Vec<ProductScore>, ScoreError> {
-    let [mut crowd, mut shared, mut arrivals] = <[Counts<'_>; 3]>::default();
+    let [mut crowd, mut shared] = <[Counts<'_>; 2]>::default();
     let match_day = town.days.iter().find(|day| day.date.weekday() == Weekday::Wednesday);
     let is_at_match = |stay: &Stay| {
         match_day.is_some_and(|day| day.position == stay.day)
@@ -50,14 +49,6 @@ pub fn score_and_keep_truth(
                 shared.add(&[one, other], diary);
             }
         }
-        let by_day = diary.stays.iter().filter(|stay| (9..18).contains(&(stay.minutes.start / 60)));
-        let kind = |stay: &Stay| {
-            if town.days[usize::from(stay.day)].weekend { "weekend" } else { "weekday" }
-        };
-        let away = by_day.filter(|stay| district(stay) != home.district);
-        for labels in away.map(|stay| [district(stay), kind(stay)]).collect::<BTreeSet<_>>() {
-            arrivals.add(&labels, diary);
-        }
     };
     // Counting takes far longer than drawing the diaries again, so each half of the releases gets a thread.
     let (first, second) = folders.split_at(folders.len().div_ceil(2));
@@ -76,7 +67,6 @@ pub fn score_and_keep_truth(
             crowd.write(&["district", "lad", "age_band", "gender"], &to.join("crowd.csv"))
         })
         .and_then(|()| shared.write(&["district", "also_in"], &to.join("shared.csv")))
-        .and_then(|()| arrivals.write(&["district", "day_type"], &to.join("arrivals.csv")))
         .map_err(|cause| ScoreError::new(to, &cause))?;
     Ok([scores, more_scores].concat())
 }

@@ -89,7 +89,8 @@ impl Habits {
         }
         for [out, back] in outings {
             let Some((from, to)) = sector(out.from).zip(sector(out.to)) else { continue };
-            let [left, returned] = [out, back].map(|it| 60 * u16::from(it.hour));
+            let [left, returned] =
+                [out, back].map(|it| 60 * u16::from(it.hour) + u16::from(it.minute));
             let way = u16::try_from(out.way_ms.div_ceil(60_000)).unwrap_or(u16::MAX);
             let [there, after] = [returned - left, DAY_MINUTES - returned];
             let day =

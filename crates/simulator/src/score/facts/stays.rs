@@ -96,7 +96,7 @@ pub(super) fn at_full_hours(scene: &Scene, diary: &Diary, table: &mut Counter) {
             ("present_lad", &place.lad),
             ("segment", segment(diary, work, |spot| scene.zones(spot).district == place.district)),
         ];
-        // People leave at full hours and arrive before the next, so exactly one stay has each.
+        // Nobody is on the way at a full hour, so exactly one stay has each.
         let minutes = stay.minutes.start..=stay.minutes.end;
         for &hour in hours.iter().filter(|hour| minutes.contains(&(60 * u32::from(**hour)))) {
             table.add(&Fact { day: Some(stay.day), hour: Some(hour), labels, sums: &[] });
@@ -140,7 +140,7 @@ fn add_footfall(stay: &Stay, labels: &[(&'static str, &str)], table: &mut Counte
     }
     table.count_people_as_rows();
     let fact = Fact { day: Some(stay.day), hour: None, labels, sums: &[] };
-    if !table.has("hour") {
+    if !table.has("hour") && !table.has("daypart") {
         return table.add(&fact);
     }
     let minutes = stay.minutes.start..=stay.minutes.end;
