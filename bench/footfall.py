@@ -214,7 +214,7 @@ if __name__ == "__main__":
     parser.add_argument("--only", choices=parts, nargs="+", default=parts)
     parser.add_argument("--keep", type=Path, help="work in this new folder, and leave it")
     OPTIONS, FURTHER = parser.parse_known_args()
-    sys.path.append(str(OPTIONS.diaries))
+    sys.path.insert(0, str(Path(__file__).with_name("diaries")))
     with TemporaryDirectory() as folder_name:
         for chosen in OPTIONS.only:
             parts[chosen](OPTIONS.keep or Path(folder_name))

@@ -2,8 +2,8 @@
 
     python ranges.py QUORATE DIARIES [WORLD ...]
 
-DIARIES is a folder with a generator, diaries.py, its scorer, score.py, and nhts2022.csv.gz. A WORLD is the generator's
-options in quotes; without any, eight varied ones are made. Needs numpy, pandas, pyarrow and scipy.
+DIARIES is a folder with nhts2022.csv.gz (README.md). A WORLD is the options of diaries/diaries.py
+in quotes; without any, eight varied ones are made. Needs numpy, pandas, pyarrow and scipy.
 """
 
 import importlib
@@ -136,7 +136,7 @@ def report(all: pd.DataFrame) -> None:
 
 def main() -> None:
     program, shared = map(Path, sys.argv[1:3])
-    sys.path.insert(0, str(shared))
+    sys.path.insert(0, str(Path(__file__).with_name("diaries")))
     diaries, score = (importlib.import_module(it) for it in ("diaries", "score"))
     found = []
     for world in sys.argv[3:] or WORLDS:
