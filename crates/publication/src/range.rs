@@ -202,7 +202,9 @@ impl Allowance {
             (View::Trip, None) if is_timed || has_any(&[D::Purpose]) => SEEN_IN_BANDS,
             (_, None) if has_any(&[D::VisitFrequency, D::Dwell]) => SEEN_IN_BANDS,
             (_, None) if self.scope == Scope::NonResidents => NON_RESIDENTS,
-            (_, Some(_)) if self.scope == Scope::NonResidents => HEADCOUNTS,
+            (_, Some(_)) if self.scope == Scope::NonResidents && !has_any(&[D::Dwell]) => {
+                HEADCOUNTS
+            }
             (View::Stay | View::StaySite, None)
                 if self.scope == Scope::Everybody && (is_base || are_at_home) =>
             {

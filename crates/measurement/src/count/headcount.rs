@@ -1,7 +1,7 @@
 //! Headcounts: a person who was seen in a cell also stands for those whose phones were silent there.
 //!
 //! A phone with 3 spells a day has u = 1/3 − 1/30 = 0.3. Seen as a visitor on two days, its owner adds
-//! 2 × (1 + 6.4 × 0.3) = 5.8 days of footfall, and one different visitor. Seen on one day only, the owner adds
+//! 2 × (1 + 6 × 0.3) = 5.6 days of footfall, and one different visitor. Seen on one day only, the owner adds
 //! 1 + 5 × 0.3 = 2.5 different visitors, since many such people are missed altogether.
 //!
 //! The constants are the same in every month, so they add nothing to a change; docs/place-accuracy.md has their errors.
@@ -19,14 +19,15 @@ use super::person::Person;
 use super::weighting::{UNSEEN_UNITS, WEIGHT_UNITS};
 
 /// The c of the weight 1 + c·u, in hundredths. A working day is long, and seldom missed.
-const WORKER_DAY: u64 = 120;
-const VISITOR_DAY: u64 = 640;
+const WORKER_DAY: u64 = 100;
+const VISITOR_DAY: u64 = 600;
 /// The stays that are found are the longer ones, and they fill the silences around them; so hours lack less than days.
 const VISITOR_HOUR: u64 = 160;
 const VISITOR_DAYPART: u64 = 300;
 const VISITOR_OF_ONE_DAY: u64 = 500;
 /// Near the home or workplace one sighting is taken for an echo, so such a visit is found only if it is seen twice.
-const NEARBY_VISITOR_OF_ONE_DAY: u64 = 2_000;
+/// This is added to the c of days, dayparts and different people.
+const NEARBY: u64 = 1_500;
 
 /// A workplace must be seen on two days, so a commuter weighs 1 + c·(u / working days)². In hundredths.
 const COMMUTER: u64 = 2_800;
@@ -42,7 +43,7 @@ pub enum Headcount {
     AtHour,
     /// Non-residents at any full hour of a part of the day.
     InDaypart,
-    /// Non-residents with a stay of some length, who weigh as much as that stay.
+    /// Non-residents with a stay of some length. A visitor weighs as much as that stay.
     ByLength,
     /// People with a workplace, found in so many working days.
     Commuters { working_days: u32 },
@@ -95,6 +96,7 @@ impl Headcount {
     pub fn amount(self, measure: Measure, person: Person, seen: SeenInCell) -> u64 {
         let (unseen, days) = (u64::from(person.unseen), u64::from(seen.days.count_ones()));
         let counts_days = measure == Measure::AverageDay;
+        let nearby = if seen.is_far { 0 } else { NEARBY };
         let added = match self {
             Self::Commuters { working_days } => {
                 // With a single working day, one sighting is enough, and that is as likely as two in four days.
@@ -107,13 +109,12 @@ impl Headcount {
                 COMMUTER * unseen.pow(2) / chances.pow(2) / u64::from(UNSEEN_UNITS)
             }
             _ if !counts_days && days > 1 => 0,
-            Self::ByLength => seen.stay_weight.saturating_sub(WEIGHT_UNITS),
             _ if seen.is_worker => WORKER_DAY * unseen,
+            Self::ByLength => seen.stay_weight.saturating_sub(WEIGHT_UNITS),
             Self::AtHour => VISITOR_HOUR * unseen,
-            Self::InDaypart => VISITOR_DAYPART * unseen,
-            Self::OfMonth if !counts_days && seen.is_far => VISITOR_OF_ONE_DAY * unseen,
-            Self::OfMonth if !counts_days => NEARBY_VISITOR_OF_ONE_DAY * unseen,
-            Self::OfMonth | Self::OfDate => VISITOR_DAY * unseen,
+            Self::InDaypart => (VISITOR_DAYPART + nearby) * unseen,
+            Self::OfMonth if !counts_days => (VISITOR_OF_ONE_DAY + nearby) * unseen,
+            Self::OfMonth | Self::OfDate => (VISITOR_DAY + nearby) * unseen,
         };
         // Noise and the smallest published sum grow with the heaviest people. So weights end early, and the constants make up for it.
         let people_max = match self {
@@ -157,13 +158,14 @@ mod tests {
     fn a_seldom_seen_person_stands_for_more_and_a_well_seen_one_for_one() {
         use Headcount::{AtHour, Commuters, OfDate, OfMonth};
         use Measure::{AverageDay, Rows};
-        assert_eq!(tenths(OfMonth, AverageDay, 3.0, VISITOR, &[0, 0, 30]), 58);
-        assert_eq!(tenths(OfMonth, AverageDay, 3.0, WORKER, &[0, 30]), 27);
+        assert_eq!(tenths(OfMonth, AverageDay, 3.0, VISITOR, &[0, 0, 30]), 56);
+        assert_eq!(tenths(OfMonth, AverageDay, 3.0, WORKER, &[0, 30]), 26);
         assert_eq!(tenths(OfMonth, Rows, 3.0, VISITOR, &[0, 30]), 10);
         assert_eq!(tenths(OfMonth, Rows, 3.0, VISITOR, &[4, 4]), 25);
-        assert_eq!(tenths(OfDate, Rows, 3.0, VISITOR, &[4]), 29);
+        assert_eq!(tenths(OfDate, Rows, 3.0, VISITOR, &[4]), 28);
         assert_eq!(tenths(OfDate, Rows, 30.0, VISITOR, &[4]), 10);
         assert_eq!(tenths(AtHour, AverageDay, 3.0, VISITOR, &[4]), 15);
+        assert_eq!(tenths(Headcount::ByLength, AverageDay, 3.0, WORKER, &[0, 30]), 26);
         let commuter =
             |working_days, spells| tenths(Commuters { working_days }, Rows, spells, 0, &[0]);
         assert_eq!([commuter(5, 1.0), commuter(21, 1.0), commuter(2, 0.0)], [20, 11, 40]);

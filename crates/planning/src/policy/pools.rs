@@ -105,7 +105,8 @@ pub(super) fn pooled(
             let cells = float(plan.cells_of_slot(family));
             let floor = f64::from(plan.floor.people());
             let least = LeastPeople {
-                single: floor + SINGLE_SIGMAS * sigma,
+                // A hidden single pair is lost, but a pooled one counts. So it needs room if it has more cells than kinds of day.
+                single: floor + SINGLE_SIGMAS * sigma * (cells / 2.0).max(1.0).sqrt().sqrt(),
                 pool: floor + POOL_SIGMAS * sigma * cells.sqrt(),
             };
             let gravity = Gravity::new(plan.view, &table.name, &pools, basis, cells);

@@ -2,7 +2,7 @@
 
 use publication::View;
 use publication::dimension::Dimension::{
-    Day, DayType, Dwell, Hour, PresentIn, PresentLad, VisitFrequency, Zone,
+    Day, DayType, Daypart, Dwell, Hour, PresentIn, PresentLad, VisitFrequency, Zone,
 };
 
 use super::Product;
@@ -20,6 +20,7 @@ pub const FOOTFALL: Product = Product {
         &[PresentLad],
         &[PresentLad, Day],
         &[PresentLad, Hour, DayType],
+        &[PresentIn, Daypart, DayType],
     ],
     template: include_str!("../../templates/policy/footfall.toml"),
     catalogue: include_str!("../../templates/catalogue/footfall.toml"),
