@@ -229,7 +229,8 @@ def truth(people: pd.DataFrame, stops: pd.DataFrame, days: int) -> pd.Series:
     def pairs(one: Array, other: Array) -> dict[str, int]:
         return {f"L{a:04}>L{b:04}": it for (a, b), it in pd.DataFrame({0: one, 1: other}).value_counts().items()}
 
-    working, present = np.flatnonzero(np.arange(days) % 7 < 5), {}
+    working = np.flatnonzero(np.arange(days) % 7 < 5)
+    present: dict[str, float] = {}
     for hour in INSTANTS:
         at, done = whereabouts(
             stops, np.arange(len(people)).repeat(len(working)), np.tile(working * DAY + 60 * hour, len(people))
@@ -261,7 +262,7 @@ def degrees(point: Array) -> tuple[Array, Array]:
 
 
 def zones() -> pd.DataFrame:
-    rows = {"C": ("country", ""), "R": ("region", "C"), "A": ("area", "R")}
+    rows: dict[str, tuple[object, ...]] = {"C": ("country", ""), "R": ("region", "C"), "A": ("area", "R")}
     for west, east in itertools.pairwise(EDGES):
         for south, north in itertools.pairwise(EDGES):
             ring = np.array([west, east, east, west, west]) + 1j * np.array([south, south, north, north, south])

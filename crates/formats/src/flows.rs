@@ -236,7 +236,7 @@ fn zones(
     codes.retain(|it| ![ALL, OTHER, ""].contains(it) && !is_pool(it));
     let zone = |(code, at): (&str, i32)| {
         let number = level.and_then(|it| i32::try_from(land.position(it, code)? + 1).ok());
-        let name = level.and_then(|it| land.name_of(it, code)).unwrap_or(code);
+        let name = level.and_then(|it| land.label_of(it, code)).unwrap_or(code);
         Zone { number: number.unwrap_or(at), code: code.to_owned(), name: name.to_owned() }
     };
     let mut zones: Vec<Zone> = codes.into_iter().zip(1..).map(zone).collect();

@@ -170,7 +170,7 @@ fn facts(
         )
     }));
     notes.extend(of.covers_in(|code| {
-        let name = geography.find(code).and_then(|it| geography.name_of(it.0, code));
+        let name = geography.find(code).and_then(|it| geography.label_of(it.0, code));
         name.map_or_else(|| code.to_owned(), |name| format!("{name} ({code})"))
     }));
     Facts {
@@ -358,7 +358,7 @@ fn table(
 
 /// The values of a dimension in the order in which the table has them first.
 fn key(at: usize, dimension: Dimension, rows: &[&Row], land: &Geography) -> Key {
-    let name = |code: &str| land.name_of(dimension.level()?, code);
+    let name = |code: &str| land.label_of(dimension.level()?, code);
     let mut codes: Vec<Code> = Vec::new();
     let mut known = std::collections::BTreeSet::new();
     for label in rows.iter().filter_map(|row| row.labels.get(at)) {

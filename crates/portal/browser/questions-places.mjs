@@ -91,9 +91,11 @@ async function matrices(demo, table, key, codes) {
   const found = [], wrong = [];
   for (const code of codes) {
     await choose(demo.page, "Time and purpose", `weekday ${code}`);
-    const { said, isRight } = await savedFlows(demo, table, ["origin", "destination"], { day_type: "weekday", [key]: code });
-    found.push(`${code}: ${said}`);
-    if (!isRight) wrong.push(`${code}, which is mostly hidden or too far from the truth`);
+    const labels = { day_type: "weekday", [key]: code };
+    const { rows, said, isRight } = await savedFlows(demo, table, ["origin", "destination"], labels);
+    const share = sum(rows, "truth") / sum(demo.truth("trips", table, "average_day", labels).filter(it => it.labels.origin !== it.labels.destination));
+    found.push(`${code}: ${said}, with ${Math.round(100 * share)} % of the trips between districts`);
+    if (!isRight || share < 0.5) wrong.push(`${code}, which is mostly hidden or too far from the truth`);
   }
   return { found: found.join("; "), lacks: wrong.join("; ") };
 }
@@ -171,16 +173,19 @@ export const questions = {
       const real = sum(trueHours(demo, site, "weekday").filter(it => it.labels.hour >= 9 && it.labels.hour < 18));
       found.push(`${site} weekday hours ${demo.holds(await demo.figure(cell(page, "spans", "Weekday, 09:00", at)), real)}`);
     }
-    // Single hours of a weekend have too few people for a release.
-    const arrivals = await askedFromPage(page, "Count the visitors who arrive", "visitors_seen");
-    let isRight = true;
-    for (const site of sites) {
-      const real = sum(demo.truthFile("arrivals.csv").filter(it => it.district === site && it.day_type === "weekend"));
-      const seen = arrivals.find(it => it.district === site);
-      found.push(`${site} weekend visitors seen ${seen.value} (${seen.lo} to ${seen.hi}), truly ${real}`);
-      isRight &&= demo.isNear(seen, real);
+    for (const day_type of ["weekend", "weekday"]) {
+      await choose(page, "Kind of day", day_type);
+      const ranked = [];
+      for (const [at, present_in] of sites.entries()) {
+        const adults = sum(demo.truth("footfall", "district_daypart_day_type", "average_day", { present_in, day_type, daypart: "10-16" }));
+        const shown = await demo.figure(cell(page, "footfall_dayparts", "10:00–16:00", at));
+        found.push(`${present_in} ${day_type} visitors from 10:00 to 16:00 ${demo.holds(shown, adults)}`);
+        ranked.push({ adults, value: shown.value });
+      }
+      const [leader] = ranked.toSorted((one, other) => other.value - one.value);
+      assert(leader.adults >= 0.8 * largest(ranked)[0].adults, found.join("; "));
     }
-    return { found: found.join("; "), lacks: !isRight && "trading hours at weekends, which are too far from the truth" };
+    return found.join("; ");
   },
 
   // Where do 70 % of a site's visitors live, on a map?
@@ -210,7 +215,8 @@ export const questions = {
     const overlap = demo.holds(await demo.figure(cell(page, "catchment_overlap", "LU1")), trulyFrom(demo, "LU1", [PLACE, ...districts]));
     const [both] = await askedFromPage(page, "Count the people who go to both", "seen_in_both");
     const real = sum(demo.truthFile("shared.csv").filter(it => it.district === PLACE && it.also_in === "LU1"));
-    return `% in the catchment ${overlap}; seen in both ${demo.holds(both, real)}`;
+    const found = `% in the catchment ${overlap}; seen in both ${both.value}, truly ${real}`;
+    return { found, lacks: Math.abs(both.value / real - 1) > 0.25 && "the people who go to both, of whom most are not seen in both" };
   },
 
   // An average weekday's matrix for the morning, the inter-peak and the evening, as a file for my model?

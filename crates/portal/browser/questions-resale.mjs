@@ -100,7 +100,19 @@ export const questions = {
     assert(await page.locator("header img").evaluate(it => it.naturalWidth > 0 && it.checkVisibility()));
     await says(page, "Prepared by Town Insight & Co", "Release footfall-2026-10");
     await page.emulateMedia({ media: null });
-    return { found: "a printed brief and a workbook with name, logo and citation; clients see each new release so", lacks: "slides, and sending on a schedule" };
+    await demo.enter("Enter as bakery");
+    await press(page, "Monthly reports", "nav");
+    await demo.check("reports");
+    for (const month of ["2026-09", "2026-10"]) {
+      await page.getByLabel("Month", { exact: true }).selectOption(month);
+      await press(page, "Show", "main");
+      const slides = unzipped((await download(page, /^PowerPoint.*LU3/)).buffer), cover = slides["ppt/slides/slide1.xml"].toString();
+      assert(slides["ppt/media/logo.png"] && cover.includes("Town Insight &amp; Co") && cover.includes(`Release footfall-${month}`));
+      const [value, lo, hi] = cover.replaceAll(",", "").match(/: (\d+)\S* \((\d+) to (\d+)\)/).slice(1).map(Number);
+      const [real] = demo.truth("footfall", "district", "average_day", { present_in: "LU3" }, month === "2026-09" ? "operator-september" : "operator");
+      demo.holds({ value, lo, hi }, real.adults);
+    }
+    return "a printed brief, a workbook and slides with name, logo and citation; the client finds those of each month in its portal";
   },
 
   async S5(demo) {

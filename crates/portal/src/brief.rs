@@ -5,6 +5,7 @@
 
 mod panel;
 mod shelf;
+mod slides;
 mod trend;
 mod workbook;
 
@@ -35,8 +36,7 @@ pub struct Brief {
 
 enum Made {
     Page(Page),
-    File(String, Vec<u8>),
-    Workbook(Vec<u8>),
+    File { name: String, media_type: &'static str, content: Vec<u8> },
 }
 
 /// The page that `make` describes, or the table of one of its panels.
@@ -50,10 +50,8 @@ pub async fn answer(
     let made = source::reading(visit, move |visit, source| {
         let shelf = Shelf::new(visit, source);
         let Some(brief) = make(&shelf)? else { return Ok(None) };
-        if !visit.field("workbook").is_empty() {
-            let (charts, releases) = (brief.all().collect::<Vec<_>>(), brief.releases(source));
-            let file = workbook::write(visit, source, &charts, &releases, &brief.notes(&releases))?;
-            return Ok(Some(Made::Workbook(file)));
+        if ["workbook", "slides"].iter().any(|it| !visit.field(it).is_empty()) {
+            return brief.document(&shelf).map(Some);
         }
         if visit.field("csv").is_empty() {
             let mut page = brief.page(&shelf);
@@ -66,18 +64,15 @@ pub async fn answer(
         for origin in panel.origins().filter(|_| source.is_recorded) {
             visit.portal.service.run().download_rows(&source.partner, &origin.id)?;
         }
-        Ok(Some(Made::File(panel.file_name(), panel.csv()?)))
+        Ok(Some(Made::File { name: panel.file_name(), media_type: CSV, content: panel.csv()? }))
     });
     Ok(match made.await?.ok_or_else(Refusal::not_found)? {
         Made::Page(page) => page.into_response(),
-        Made::Workbook(file) => attachment(
-            "brief.xlsx",
-            formats::Kind::Xlsx.media_type(),
-            visit.portal.service.delivered(&visit.reader()?, file)?,
+        Made::File { name, media_type, content } => attachment(
+            &name,
+            media_type,
+            visit.portal.service.delivered(&visit.reader()?, content)?,
         ),
-        Made::File(name, file) => {
-            attachment(&name, CSV, visit.portal.service.delivered(&visit.reader()?, file)?)
-        }
     })
 }
 
@@ -100,6 +95,30 @@ impl Brief {
             releases.extend(all.find(|it| it.id == origin.id).filter(|_| is_new));
         }
         releases
+    }
+
+    /// The whole page as slides or as a workbook. The ledger records a download of each of its releases.
+    fn document(self, shelf: &Shelf<'_>) -> Result<Made> {
+        let (visit, source) = (shelf.visit, shelf.source);
+        let (charts, releases) = (self.all().collect::<Vec<_>>(), self.releases(source));
+        for release in releases.iter().filter(|_| source.is_recorded) {
+            visit.portal.service.run().download_rows(&source.partner, &release.id)?;
+        }
+        let (name, media_type, content) = if visit.field("slides").is_empty() {
+            (
+                "brief.xlsx",
+                formats::Kind::Xlsx.media_type(),
+                workbook::write(visit, &charts, &releases, &self.notes(&releases))?,
+            )
+        } else {
+            let subjects = workbook::subjects(&charts);
+            (
+                "brief.pptx",
+                slides::MEDIA_TYPE,
+                slides::write(visit, subjects.as_deref(), &self.page(shelf).values)?,
+            )
+        };
+        Ok(Made::File { name: name.to_owned(), media_type, content })
     }
 
     pub fn page(self, shelf: &Shelf<'_>) -> Page {

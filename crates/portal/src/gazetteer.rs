@@ -1,6 +1,5 @@
 //! Finds districts by postcode, code or the name of a town, and names places. It uses public geography only.
 
-mod nameless;
 mod postcodes;
 
 use std::cmp::Reverse;
@@ -32,8 +31,6 @@ pub struct Gazetteer {
     pub towns: Vec<Town>,
     postcodes: Postcodes,
     pub base_map: Option<BaseMap>,
-    /// What the places without a name are called, by their codes.
-    nameless: BTreeMap<String, String>,
     /// The roads and places that the operator brought, by their plain names.
     roads: BTreeMap<String, Vec<PlaceName>>,
 }
@@ -102,11 +99,6 @@ impl Gazetteer {
         let towns = reference::Town::all_in(&postcodes).into_iter();
         let towns: Vec<Town> =
             towns.map(|(name, sector)| Town { name, words: words(name), sector }).collect();
-        let nameless = if geography.is_built_in() {
-            BTreeMap::new()
-        } else {
-            nameless::names(geography, &towns)
-        };
         for town in &towns {
             let district = geography.sectors.get(town.sector).map(|it| it.district);
             centres.entry(district).or_insert(town.name);
@@ -124,14 +116,14 @@ impl Gazetteer {
                 called: centres
                     .get(&Some(number))
                     .filter(|_| own.is_none() || geography.is_built_in())
-                    .filter(|_| !nameless.contains_key(&district.code))
+                    .filter(|_| geography.made_up_name(&district.code).is_none())
                     .map_or_else(
-                        || nameless.get(&district.code).unwrap_or(&name).clone(),
+                        || geography.made_up_name(&district.code).unwrap_or(&name).to_owned(),
                         |it| (*it).to_owned(),
                     ),
                 name,
                 area: area
-                    .map(|it| nameless.get(&it.code).unwrap_or(&it.name).clone())
+                    .map(|it| geography.made_up_name(&it.code).unwrap_or(&it.name).to_owned())
                     .unwrap_or_default(),
                 around: around
                     .map(|(level, it)| (level, it.map(|it| it.code.clone()).unwrap_or_default())),
@@ -149,7 +141,6 @@ impl Gazetteer {
             towns,
             postcodes: Postcodes::new(postcodes),
             base_map: None,
-            nameless,
             roads: BTreeMap::new(),
         }
     }
@@ -283,10 +274,7 @@ impl Gazetteer {
     pub fn name(&self, key: Dimension, code: &str) -> Option<&str> {
         match key.level()? {
             Level::District => self.district(code).map(|it| it.called.as_str()),
-            level => self
-                .geography
-                .name_of(level, code)
-                .or_else(|| self.nameless.get(code).map(String::as_str)),
+            level => self.geography.label_of(level, code),
         }
     }
 }

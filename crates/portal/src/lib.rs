@@ -5,6 +5,7 @@
 //! service and the engine's gate do, as for every protocol. Every page works without script and loads nothing from
 //! another host. Source: governance §1; docs/design/server.md.
 
+mod archive;
 mod assets;
 mod brief;
 mod cells;

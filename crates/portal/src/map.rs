@@ -155,7 +155,7 @@ pub async fn outlines(Extension(visit): Visiting) -> Answer<Response> {
         let larger = [Level::Lad, Level::Area, Level::Region];
         let names = larger.map(|level| {
             let codes = districts.iter().filter_map(|it| it.1.within(level));
-            let named = codes.map(|it| (it.to_owned(), json!(geography.name_of(level, it))));
+            let named = codes.map(|it| (it.to_owned(), json!(geography.label_of(level, it))));
             (level.name().to_owned(), Value::Object(named.collect()))
         });
         let district = |(it, entry): &(&District, &Entry)| {

@@ -11,6 +11,7 @@ mod hexagons;
 mod level;
 mod levels;
 mod model;
+mod nameless;
 mod network;
 mod own_zone;
 pub mod paged;

@@ -219,7 +219,7 @@ pub(crate) fn float(count: usize) -> f64 {
 
 /// The point of a place, or of the way from one to another.
 pub(crate) fn point(places: (&Geography, Level), codes: &[&str], x: f64, y: f64) -> Point {
-    let names = codes.iter().map(|it| places.0.name_of(places.1, it).unwrap_or(it));
+    let names = codes.iter().map(|it| places.0.label_of(places.1, it).unwrap_or(it));
     let label = names.collect::<Vec<_>>().join(" → ");
     Point { codes: codes.iter().map(|&it| it.to_owned()).collect(), label, x, y }
 }

@@ -131,7 +131,7 @@ impl<'page> Finder<'page> {
         dimension: Dimension,
         of: &[(&'page str, Estimate)],
     ) -> Vec<(String, &'page str)> {
-        let name = |code| dimension.level().and_then(|it| self.geography.name_of(it, code));
+        let name = |code| dimension.level().and_then(|it| self.geography.label_of(it, code));
         of.iter().map(|it| (name(it.0).unwrap_or(it.0).to_owned(), it.0)).collect()
     }
 

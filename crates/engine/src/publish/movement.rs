@@ -35,7 +35,7 @@ pub(super) fn tables(publication: &Publication, geography: &Geography) -> Vec<Mo
         let cell = |row: &Row| {
             let people = row.people?;
             let label = |&(at, key): &(usize, Dimension)| {
-                let name = key.level().and_then(|it| geography.name_of(it, &row.labels[at]));
+                let name = key.level().and_then(|it| geography.label_of(it, &row.labels[at]));
                 let name =
                     name.map(str::to_owned).or_else(|| lower_bound_name(key, &row.labels[at]));
                 name.unwrap_or_else(|| row.labels[at].replace('_', " "))

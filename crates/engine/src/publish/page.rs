@@ -154,7 +154,7 @@ fn source(
 
 /// A place as people call it, with its code where that says something.
 fn named(geography: &Geography, code: &str) -> String {
-    match geography.find(code).and_then(|it| geography.name_of(it.0, code)) {
+    match geography.find(code).and_then(|it| geography.label_of(it.0, code)) {
         Some(name) if code.len() <= 4 => format!("{name} ({code})"),
         Some(name) => name.to_owned(),
         None => code.to_owned(),

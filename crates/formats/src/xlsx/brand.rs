@@ -21,6 +21,15 @@ pub struct Brand {
     pub logo: Option<Vec<u8>>,
 }
 
+impl Brand {
+    /// The width of its logo over the height.
+    #[must_use]
+    pub fn logo_aspect_ratio(&self) -> Option<f64> {
+        let image = Image::new_from_buffer(self.logo.as_ref()?).ok()?;
+        Some(image.width() / image.height())
+    }
+}
+
 /// The media type of a PNG or JPEG file that a workbook can hold; `None` for anything else, such as SVG, which can carry script.
 #[must_use]
 pub fn logo_media_type(file: &[u8]) -> Option<&'static str> {

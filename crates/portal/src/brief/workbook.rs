@@ -12,25 +12,20 @@ use serde_json::Value;
 
 use super::panel::Panel;
 use crate::pages::resale::brand;
-use crate::source::Source;
 use crate::visit::Visit;
 
 /// The workbook of some charts from these releases, with the texts of these caveats.
 ///
 /// # Errors
-/// The refusal of a download; a fault when it cannot be written.
+/// A fault when it cannot be written.
 pub fn write(
     visit: &Visit,
-    source: &Source,
     charts: &[&Panel],
     releases: &[&Manifest],
     notes: &[&str],
 ) -> Result<Vec<u8>> {
     let (run, word) =
         (visit.portal.service.run(), |key: &str| visit.language.word("workbook", key));
-    for release in releases.iter().filter(|_| source.is_recorded) {
-        run.download_rows(&source.partner, &release.id)?;
-    }
     let mut book = BriefWorkbook::default();
     book.title = subjects(charts).unwrap_or_else(|| run.instance.config.name.clone());
     (book.brand, book.created) = (brand::of(visit), visit.now());
@@ -71,14 +66,16 @@ pub fn citation(visit: &Visit, release: &Manifest) -> String {
 }
 
 /// The places or sites that the charts are about.
-fn subjects(charts: &[&Panel]) -> Option<String> {
+pub fn subjects(charts: &[&Panel]) -> Option<String> {
     let mut names = BTreeMap::new();
     for series in charts.iter().flat_map(|it| &it.series).filter(|it| !it.is_wider) {
         let Some(about) = &series.about else { continue };
-        let name = about
-            .name
-            .as_ref()
-            .map_or_else(|| about.code.clone(), |name| format!("{name} ({})", about.code));
+        // People know a postcode district by its code, but no hexagon or census area.
+        let name = match &about.name {
+            Some(name) if about.code.len() > 6 => name.clone(),
+            Some(name) => format!("{name} ({})", about.code),
+            None => about.code.clone(),
+        };
         names.entry(series.subject).or_insert(name);
     }
     names.into_values().reduce(|all, name| format!("{all}, {name}"))

@@ -90,6 +90,15 @@ impl<'cells> Partition<'cells> {
         })
     }
 
+    /// The same where a hidden cell is taken to hold between nobody and as many as the smallest published one.
+    /// That suits cells that are weighted otherwise than their total, whose difference from it is no group of people.
+    pub fn with_small_hidden_cells(self) -> Self {
+        let smallest = self.cells.iter().filter_map(|it| it.value).fold(f64::INFINITY, f64::min);
+        let most: f64 = self.cells.iter().filter(|it| it.value.is_none()).map(|_| smallest).sum();
+        let hidden = Ratio { value: self.hidden.value.min(most / 2.0), lo: 0.0, hi: self.hidden.hi.min(most) };
+        Self { hidden, ..self }
+    }
+
     /// The share of the published cells that `is_counted` picks; `None` if there are none.
     pub fn share(&self, is_counted: impl Fn(&Cell) -> bool) -> Option<Ratio> {
         let sum = |wanted| {
@@ -148,5 +157,12 @@ mod tests {
         let shares: Vec<_> = whole.percentages().iter().map(|it| it.value).collect();
         assert_eq!(shares, [Some(60.0), Some(20.0), None]);
         assert!(whole.share(|it| it.code != "a").unwrap().hi > 0.4);
+    }
+
+    #[test]
+    fn one_hidden_length_of_stay_cannot_take_half_of_the_visitors() {
+        let cells = [("short", 0.0), ("middle", 200.0), ("long", 700.0)].map(|(code, it)| Cell::example(code, it));
+        let whole = Partition::new(&cells, Some(&Cell::example("", 1_800.0))).unwrap().with_small_hidden_cells();
+        assert!((whole.share(|it| it.code == "long").unwrap().value - 0.7).abs() < 1e-9);
     }
 }

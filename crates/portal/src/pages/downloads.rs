@@ -1,6 +1,5 @@
 //! Downloads: the rows that a page shows, one file of a release, all its files, or an export. Each is recorded before it is sent.
 
-use std::io::{self, Cursor, Write};
 use std::sync::{Arc, PoisonError};
 
 use arrow::array::{ArrayRef, RecordBatch, StringArray};
@@ -13,9 +12,8 @@ use error::{Code, Error, io_error};
 use formats::{About, File, Licence, Tables};
 use publication::{Manifest, Measure, Weighted};
 use query::Table;
-use zip::write::SimpleFileOptions;
-use zip::{CompressionMethod, ZipWriter};
 
+use crate::archive::zipped;
 use crate::cells::wanted;
 use crate::page::{Answer, CSV, Refusal, attachment, saved};
 use crate::time::release_of;
@@ -168,15 +166,4 @@ fn packed(files: Vec<File>) -> error::Result<(&'static str, Vec<u8>)> {
 pub fn licence(visit: &Visit) -> Option<Licence> {
     let own = visit.agreement()?.terms.licence?;
     own.url.starts_with("https://").then_some(Licence { name: own.name, url: own.url })
-}
-
-fn zipped(files: impl Iterator<Item = io::Result<(String, Vec<u8>)>>) -> io::Result<Vec<u8>> {
-    let options = SimpleFileOptions::default().compression_method(CompressionMethod::Deflated);
-    let mut zip = ZipWriter::new(Cursor::new(Vec::new()));
-    for file in files {
-        let (name, bytes) = file?;
-        zip.start_file(name, options.compression_level(Some(1)))?;
-        zip.write_all(&bytes)?;
-    }
-    Ok(zip.finish()?.into_inner())
 }

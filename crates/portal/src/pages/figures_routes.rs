@@ -13,6 +13,8 @@ pub const TEMPLATES: &[(&str, &str)] = templates![
     "brief_parts",
     "brief",
     "findings",
+    "slides",
+    "slide_parts",
     "place",
     "place_everybody",
     "place_visitors",

@@ -2,7 +2,7 @@
 
 mod checks;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use axum::Extension;
 use axum::response::Response;
@@ -108,7 +108,7 @@ fn slices_of(table: &Table) -> Result<Vec<Slice>> {
     Ok(all.into_iter().map(slice).collect())
 }
 
-/// The published flows, the largest first. They are trips if half of the pairs with people have their trips too, and else people:
+/// The published flows, the largest first. They are trips if the pairs that have trips hold half of the people, and else people:
 /// a ranking of the few pairs that have trips would leave out larger ones.
 fn flows(
     table: &Table,
@@ -118,7 +118,13 @@ fn flows(
     let people = cells::pairs(table, ends, "people", wanted)?;
     let counted = if table.has("average_day")? { "average_day" } else { "rows" };
     let trips = cells::pairs(table, ends, counted, wanted)?;
-    let is_of_trips = !trips.is_empty() && 2 * trips.len() >= people.len();
+    let with_trips: BTreeSet<_> = trips.iter().map(|(cell, to)| (&cell.code, to)).collect();
+    let [covered, others] = [true, false].map(|has_trips| {
+        let own =
+            people.iter().filter(|(cell, to)| with_trips.contains(&(&cell.code, to)) == has_trips);
+        own.filter_map(|(cell, _)| cell.value).sum::<f64>()
+    });
+    let is_of_trips = !trips.is_empty() && covered >= others;
     let (measure, pairs) = if is_of_trips { (counted, trips) } else { ("people", people) };
     let mut flows: Vec<Flow> = pairs.into_iter().map(|(cell, to)| Flow { cell, to }).collect();
     flows.sort_by(|one, other| other.size().total_cmp(&one.size()));

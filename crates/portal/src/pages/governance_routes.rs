@@ -3,7 +3,7 @@
 use axum::Router;
 use axum::routing::get;
 
-use super::resale::{brand, client_form, clients, usage};
+use super::resale::{brand, client_form, clients, reports, usage};
 use super::{decision, event_briefs, inbox, operations, policy, public, terms};
 
 pub const TEMPLATES: &[(&str, &str)] = templates![
@@ -30,6 +30,7 @@ pub const TEMPLATES: &[(&str, &str)] = templates![
     "client",
     "client_form",
     "brand",
+    "reports",
     "event_brief",
     "authority_briefs",
     "authority_brief",
@@ -48,6 +49,7 @@ pub fn routes() -> Router {
         .route("/clients/use", get(usage::file))
         .route("/clients/{client}", get(clients::show).post(clients::change))
         .route("/brand", get(brand::show).post(brand::change))
+        .route("/reports", get(reports::list))
         .route("/brand/logo", get(brand::logo))
         .route("/event-briefs", get(event_briefs::list).post(event_briefs::request))
         .route("/event-briefs/{id}", get(event_briefs::show))

@@ -12,7 +12,7 @@ use crate::visit::Visiting;
 pub fn of(run: &Run<'_>, own: &Agreement) -> Value {
     let (land, terms) = (&run.policy.geography, &own.terms);
     let place =
-        |code: &String| match land.find(code).and_then(|(level, _)| land.name_of(level, code)) {
+        |code: &String| match land.find(code).and_then(|(level, _)| land.label_of(level, code)) {
             Some(name) => format!("{name} ({code})"),
             None => code.clone(),
         };

@@ -164,7 +164,7 @@ impl EventReport {
         }
         self.build_up = all_scaled(active, Ratio::exact(1.0));
         let name = |code: &String| {
-            Some((code.clone(), policy.geography.name_of(Level::Lad, code)?.to_owned()))
+            Some((code.clone(), policy.geography.label_of(Level::Lad, code)?.to_owned()))
         };
         self.names = self.origins.keys().filter_map(name).collect();
         Ok(())

@@ -71,6 +71,15 @@ pub fn a_partner_sells_a_part_of_its_agreement_under_its_own_name(served: &Serve
     let numbers = published.split(',').filter_map(|it| it.parse().ok()).filter(|it| *it >= 50.0);
     let numbers: Vec<Data> = numbers.map(Data::Float).collect();
     assert!(cells.windows(5).any(|it| it == numbers), "{published}: {cells:?}");
+    let reports = client.get("/reports?month=2026-10").body;
+    assert!(reports.contains("code=HS1&amp;slides=yes") && !reports.contains("HS9"), "{reports}");
+    let deck = slides(&client.get("/place?code=HS1&month=2026-10&slides=yes"));
+    assert!(
+        deck.contains("Prepared by =Isle &amp; Co")
+            && deck.contains("Release presence-2026-10")
+            && !deck.contains("HS9")
+    );
+    assert!(deck.contains(&format!("<c:v>{}.0</c:v>", numbers[0])), "{published}");
     let export = format!("/exports/{}/data.xlsx", crate::release(served, "2026-10"));
     workbook(&seller.get(&export));
     assert_eq!(client.get(&export).status, 403, "it has all places");
@@ -79,7 +88,9 @@ pub fn a_partner_sells_a_part_of_its_agreement_under_its_own_name(served: &Serve
     assert!(bill.ends_with(",town.shop,Shop,1,1,0,1\n"), "{bill}");
     assert_eq!(rival.get("/clients/use").body.lines().count(), 1);
     assert_eq!(seller.submit(SHOP, &[("step", "end")]).status, 303);
-    assert_eq!(client.get("/place?code=HS1").status, 403);
+    for path in ["/place?code=HS1", "/place?code=HS1&slides=yes", "/reports"] {
+        assert_eq!(client.get(path).status, 403, "{path}");
+    }
     assert_eq!(seller.get("/clients/use").body, bill, "an ended client is still billed");
 }
 
@@ -116,4 +127,13 @@ fn workbook(reply: &Reply) -> Vec<Data> {
     assert!(cells.contains(&"=Isle & Co".into()));
     assert!(cells.iter().any(|it| it.to_string().contains("[data set]. Release presence-2026-10")));
     cells
+}
+
+/// The XML of all parts of some slides, which must have the logo.
+fn slides(reply: &Reply) -> String {
+    let mut archive = zip::ZipArchive::new(Cursor::new(&reply.bytes)).unwrap();
+    assert!(archive.by_name("ppt/media/logo.png").is_ok());
+    (0..archive.len())
+        .filter_map(|part| std::io::read_to_string(archive.by_index(part).unwrap()).ok())
+        .collect()
 }

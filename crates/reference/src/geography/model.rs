@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 use super::hexagons;
 use super::level::Level;
 use super::levels::{Levels, System};
+use super::nameless::MadeUpNames;
 
 /// The most sectors of a geography.
 pub const SECTORS_MAX: usize = 500_000;
@@ -102,6 +103,8 @@ pub struct Geography {
     pub(super) outlines: BTreeMap<(Level, usize), Vec<Ring>>,
     #[serde(skip)]
     pub(super) attribution: &'static str,
+    #[serde(skip)]
+    pub(super) made_up_names: MadeUpNames,
     hash: String,
 }
 
@@ -159,6 +162,7 @@ impl Geography {
             levels,
             firsts,
             outlines: BTreeMap::new(),
+            made_up_names: MadeUpNames::default(),
             attribution: "",
             hash,
         }

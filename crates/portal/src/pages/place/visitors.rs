@@ -20,6 +20,15 @@ const HOURS: Question<'_> = Question {
     ..everybody::HOURS
 };
 
+const DAYPARTS: Question<'_> = Question {
+    id: "footfall_dayparts",
+    form: Form::Bars,
+    by: &[Dimension::Daypart],
+    needs: None,
+    measures: FOOTFALL.measures,
+    ..HOURS
+};
+
 /// Trading hours, and the evening economy as town centres report it; hours from 24 are those after midnight.
 const SPANS: [(&str, Range<u8>); 2] = [("trading", 9..18), ("evening", 18..30)];
 
@@ -31,6 +40,7 @@ pub fn describe(shelf: &Shelf<'_>, subjects: &[Subject], zone: Option<&OwnZone>)
     panels.extend(panels.first().map(|it| week::by_kind_of_day(shelf, it)));
     panels.extend(catchment::panels(shelf, subjects, zone)?);
     panels.extend(shelf.ask(&HOURS, subjects)?);
+    panels.extend(shelf.ask(&DAYPARTS, subjects)?);
     panels.extend(spans(shelf, subjects)?);
     panels.extend(shelf.ask(&Question { may_widen: true, ..DAYS }, subjects)?);
     panels.extend(profile::panels(shelf, subjects)?);

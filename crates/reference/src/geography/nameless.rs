@@ -1,10 +1,41 @@
-//! What pages call a place that has only a code, such as a hexagon or an MSOA without its name: `Leeds, 3 km NE`.
+//! What pages and sheets call a place that has only a code, such as a hexagon or an MSOA without its name: `Leeds, 3 km NE`.
 
 use std::collections::BTreeMap;
+use std::sync::OnceLock;
 
-use reference::{Geography, Level};
+use crate::{Geography, Level, Town};
 
-use super::{Point, Town};
+/// Longitude and latitude in degrees.
+type Point = (f64, f64);
+
+/// The names that were made up for a geography, by code. They follow from the rest of it, so they make no two unequal.
+#[derive(Clone, Debug, Default)]
+pub(super) struct MadeUpNames(OnceLock<BTreeMap<String, String>>);
+
+impl PartialEq for MadeUpNames {
+    fn eq(&self, _: &Self) -> bool {
+        true
+    }
+}
+
+impl Geography {
+    /// What to call a zone for readers: its own name, or else where it lies; none if its code says enough.
+    #[must_use]
+    pub fn label_of(&self, level: Level, code: &str) -> Option<&str> {
+        self.name_of(level, code).or_else(|| self.made_up_name(code))
+    }
+
+    /// Where a zone lies that has no name and a long code.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn made_up_name(&self, code: &str) -> Option<&str> {
+        let MadeUpNames(all) = &self.made_up_names;
+        if code.len() <= READABLE_CODE_MAX || self.is_built_in() {
+            return None;
+        }
+        all.get_or_init(|| names(self)).get(code).map(String::as_str)
+    }
+}
 
 /// A town farther away than 15 km says little about a place.
 const REACH_KM: f64 = 15.0;
@@ -14,14 +45,16 @@ const KM_PER_DEGREE: f64 = 111.2;
 /// Short codes such as `LS1` are names to their readers.
 const READABLE_CODE_MAX: usize = 6;
 
-/// A name for each district, authority, area and region without one, by its code. No two of a level are alike.
-pub fn names(geography: &Geography, towns: &[Town]) -> BTreeMap<String, String> {
+/// A name for each sector, district, authority, area and region without one, by its code. No two of a level are alike.
+fn names(geography: &Geography) -> BTreeMap<String, String> {
     let point = |sector: usize| (geography.sectors[sector].lon, geography.sectors[sector].lat);
-    let mut towns: Vec<(&str, Point)> =
-        towns.iter().map(|it| (it.name, point(it.sector))).collect();
+    let mut towns: Vec<(&str, Point)> = Town::all_in(&geography.around_postcodes())
+        .into_iter()
+        .map(|(name, sector)| (name, point(sector)))
+        .collect();
     towns.sort_by(|(_, (_, one)), (_, (_, other))| one.total_cmp(other));
     let mut names = BTreeMap::new();
-    for level in [Level::District, Level::Lad, Level::Area, Level::Region] {
+    for level in [Level::District, Level::Lad, Level::Area, Level::Region, Level::Sector] {
         let mut uses = BTreeMap::<String, u32>::new();
         for (place, sectors) in geography.places(level).iter().zip(geography.members(level)) {
             if place.name != place.code
@@ -81,12 +114,9 @@ fn position((lon, lat): Point) -> String {
 #[cfg(test)]
 mod tests {
     use std::collections::BTreeSet;
-    use std::sync::Arc;
-
-    use publication::dimension::Dimension;
 
     use super::*;
-    use crate::gazetteer::Gazetteer;
+    use crate::{Hexagons, Shape};
 
     #[test]
     fn each_hexagon_has_a_name_of_its_own_at_home_and_abroad() {
@@ -95,17 +125,13 @@ mod tests {
             "Leeds, 3 km NE"
         );
         for (middle, expected) in [((53.8, -1.55), "Leeds, "), ((40.42, -3.7), "° N, 3.7")] {
-            let grid = reference::Hexagons::new(&[8]).unwrap();
-            let zones =
-                grid.cover(&reference::Shape::circle(middle, 9_000.0).unwrap(), "Land").unwrap();
-            let all =
-                Gazetteer::of(&Arc::new(Geography::of_system(grid.levels(), &zones).unwrap()), &[]);
-            for (key, level) in
-                [(Dimension::PresentIn, Level::District), (Dimension::PresentLad, Level::Lad)]
-            {
+            let grid = Hexagons::new(&[8]).unwrap();
+            let zones = grid.cover(&Shape::circle(middle, 9_000.0).unwrap(), "Land").unwrap();
+            let land = Geography::of_system(grid.levels(), &zones).unwrap();
+            for level in [Level::Sector, Level::District, Level::Lad] {
                 let names: BTreeSet<&str> =
-                    all.geography.codes(level).filter_map(|code| all.name(key, code)).collect();
-                assert_eq!(names.len(), all.geography.count(level));
+                    land.codes(level).filter_map(|code| land.label_of(level, code)).collect();
+                assert_eq!(names.len(), land.count(level));
                 assert!(names.iter().all(|it| !it.contains("fff")), "{names:?}");
                 assert!(
                     level == Level::Lad || names.iter().any(|it| it.contains(expected)),
