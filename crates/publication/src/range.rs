@@ -266,7 +266,7 @@ const SEEN_IN_BANDS: (Share, Share) = ([0.12, 0.4], NON_RESIDENTS.1);
 /// Footfall, different visitors and commuters, with those who left no trace.
 const HEADCOUNTS: (Share, Share) = ([0.12, 0.25], [0.15, 0.4]);
 /// People by how much they travel. Whoever is missing from one band is in another, so no band is a lower bound.
-const HABITS: (Share, Share) = ([0.2, 0.7], [0.25, 1.2]);
+const HABITS: (Share, Share) = ([0.2, 0.8], [0.25, 1.4]);
 const HABITS_OF_FEW_DAYS: (Share, Share) = ([0.5, 1.3], [0.5, 3.0]);
 
 #[cfg(test)]

@@ -29,8 +29,17 @@ const VISITOR_OF_ONE_DAY: u64 = 500;
 /// This is added to the c of days, dayparts and different people.
 const NEARBY: u64 = 1_500;
 
-/// A workplace must be seen on two days, so a commuter weighs 1 + c·(u / working days)². In hundredths.
-const COMMUTER: u64 = 2_800;
+/// The c of a commuter's weight 1 + c·u², in hundredths. A workplace must be seen on two days, so c falls with the square of
+/// the working days, and faster while hardly one may be missed. Of a single working day, one sighting is enough.
+fn commuter_constant(working_days: u32) -> u64 {
+    match working_days {
+        0 | 1 => 175,
+        2 => 12_000,
+        3 => 800,
+        4 => 340,
+        more => 3_100 / u64::from(more).pow(2),
+    }
+}
 
 /// What the sums of a family estimate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -99,14 +108,7 @@ impl Headcount {
         let nearby = if seen.is_far { 0 } else { NEARBY };
         let added = match self {
             Self::Commuters { working_days } => {
-                // With a single working day, one sighting is enough, and that is as likely as two in four days.
-                // Of two or three, hardly one may be missed.
-                let chances = u64::from(match working_days {
-                    0 | 1 => 4,
-                    2 | 3 => 1,
-                    more => more,
-                });
-                COMMUTER * unseen.pow(2) / chances.pow(2) / u64::from(UNSEEN_UNITS)
+                commuter_constant(working_days) * unseen.pow(2) / u64::from(UNSEEN_UNITS)
             }
             _ if !counts_days && days > 1 => 0,
             _ if seen.is_worker => WORKER_DAY * unseen,
@@ -168,6 +170,8 @@ mod tests {
         assert_eq!(tenths(Headcount::ByLength, AverageDay, 3.0, WORKER, &[0, 30]), 26);
         let commuter =
             |working_days, spells| tenths(Commuters { working_days }, Rows, spells, 0, &[0]);
-        assert_eq!([commuter(5, 1.0), commuter(21, 1.0), commuter(2, 0.0)], [20, 11, 40]);
+        assert_eq!([commuter(5, 1.0), commuter(21, 1.0), commuter(2, 0.0)], [22, 11, 40]);
+        // Three days of real diaries show 63 % of the commuters, who have about 3.3 spells a day.
+        assert_eq!(commuter(3, 3.3), 16);
     }
 }

@@ -2,7 +2,8 @@
 //!
 //! (1) A cell joins the first mast within 100 m, or begins a new one, so later cells never renumber a mast. (2) Two
 //! masts are near if their Voronoi tiles touch and they are at most 10 km apart. (3) Each tile is divided among the
-//! sectors in it: by area, times the density of postcodes or census areas where the geography has them. Source: products §10.
+//! sectors in it: by area, times the density of postcodes or census areas where the geography has them, and that of
+//! masts in hexagons. Source: products §10.
 
 use std::collections::BTreeMap;
 use std::f64::consts::{FRAC_PI_4, TAU};
@@ -22,6 +23,9 @@ const NEAR_KM: f64 = 10.0;
 
 /// 1 km: how far the tile of a mast without neighbours reaches.
 const LONE_KM: f64 = 1.0;
+
+/// 300 m: masts that stand closer say no more about the people of a hexagon.
+const DENSEST_KM: f64 = 0.3;
 
 /// The weights of a mast's sectors add up to about this.
 const WEIGHTS: u16 = 1_000;
@@ -69,7 +73,10 @@ impl MastSites {
     pub fn network(&self, geography: &Geography, atlas: &Atlas) -> Network {
         let (mut densities, system) = (BTreeMap::new(), geography.levels().system());
         let mut density = |number: usize| {
-            *densities.entry(number).or_insert_with(|| density(geography, atlas, number))
+            *densities.entry(number).or_insert_with(|| match geography.sectors.get(number) {
+                Some(hexagon) if system == System::H3 => self.density_at(hexagon.lat, hexagon.lon),
+                _ => density(geography, atlas, number),
+            })
         };
         let masts = self.places.iter().zip(self.neighbours()).map(|(&(lat, lon), mut near)| {
             let east_km = DEGREE_KM * lat.to_radians().cos().max(0.001);
@@ -104,6 +111,17 @@ impl MastSites {
             Mast { lat, lon, near, shares: shares(&people) }
         });
         Network::new(masts.collect())
+    }
+
+    /// The masts around a point for each unit of area, up to a factor, by the distance of the third nearest.
+    ///
+    /// A grid says nothing about where people are, but operators build where they are. By area alone, a mast at the edge of
+    /// a town would put most of its people into the fields beyond.
+    fn density_at(&self, lat: f64, lon: f64) -> f64 {
+        let third =
+            self.index.nearest_neighbor_iter_with_distance_2(&on_sphere(lat, lon)).take(3).last();
+        third
+            .map_or(1.0, |(_, squared)| 1.0 / (squared * RADIUS_KM.powi(2)).max(DENSEST_KM.powi(2)))
     }
 
     /// For each mast, the masts whose tiles touch its own, ascending: its edges in the Delaunay triangulation.
@@ -319,5 +337,33 @@ mod tests {
             }
         }
         assert!(wrong / 6.0 < 80.0, "{} thousandths of a tile are in another sector", wrong / 6.0);
+    }
+
+    #[test]
+    fn in_hexagons_the_people_at_the_edge_of_a_village_stay_near_it() {
+        let grid = crate::Hexagons::new(&[9]).unwrap();
+        let zones =
+            grid.cover(&crate::Shape::circle((0.0, 0.0), 6_000.0).unwrap(), "Land").unwrap();
+        let (land, mut sites) =
+            (Geography::of_system(grid.levels(), &zones).unwrap(), MastSites::default());
+        // Three masts in a village, and a ring of others 8 km away.
+        for (count, km) in [(3, 0.3), (12, 8.0)] {
+            for (north, east) in
+                (0..count).map(|at| (TAU * f64::from(at) / f64::from(count)).sin_cos())
+            {
+                sites.add(km * north / DEGREE_KM, km * east / DEGREE_KM);
+            }
+        }
+        let network = sites.network(&land, &Atlas::new(&land));
+        let is_near = |sector: usize| {
+            DEGREE_KM * land.sectors[sector].lat.hypot(land.sectors[sector].lon) < 2.0
+        };
+        let near: f64 = network.masts()[0]
+            .sectors()
+            .filter(|(sector, _)| is_near(*sector))
+            .map(|(_, weight)| f64::from(weight))
+            .sum();
+        // That is a quarter of the tile's area.
+        assert!(near > f64::from(WEIGHTS) / 2.0, "{near}");
     }
 }
