@@ -3,12 +3,12 @@
 //! The allowances are empirical, and no 95 % intervals: docs/place-accuracy.md and docs/audience-accuracy.md have their measurement.
 
 mod method_2;
+mod of_stays;
 
 use crate::dimension::bands::{DISTANCES, PASSER, STAYERS};
 use crate::dimension::{ALL, Dimension};
 use crate::estimate::{Estimate, Ratio};
-use crate::inference::{Inference, is_footfall};
-use crate::manifest::Manifest;
+use crate::inference::Inference;
 use crate::view::{Measure, View};
 
 /// The suffixes of the two columns of a range.
@@ -99,28 +99,6 @@ impl Allowance {
             small_places: &[],
             is_of_method_2: false,
         }
-    }
-
-    /// That of the stays of a release or an answer, if it infers any.
-    pub(crate) fn of_stays(manifest: &Manifest) -> Option<Self> {
-        let usual = Self::of(manifest.inference.as_ref()?);
-        if manifest.method.get() == 2 {
-            return Some(Self { is_of_method_2: true, ..usual });
-        }
-        let scope = match &manifest.question {
-            Some(_) => Scope::Unknown,
-            None if is_footfall(&manifest.product) => Scope::NonResidents,
-            None => Scope::Everybody,
-        };
-        let small_places: &[Dimension] = if scope == Scope::Unknown || manifest.levels.is_empty() {
-            &[]
-        } else if manifest.levels.get("lad").is_some_and(|name| name.starts_with("h3_")) {
-            &[Dimension::PresentIn, Dimension::PresentLad]
-        } else {
-            &[Dimension::PresentIn]
-        };
-        let is_of_few_days = manifest.days().is_some_and(|days| days.loaded < 14);
-        Some(Self { scope, is_of_few_days, small_places, ..usual })
     }
 
     /// That of web figures, which may be by stays too.

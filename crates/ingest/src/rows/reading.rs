@@ -33,6 +33,8 @@ pub struct Reading<'mapping> {
     words: Vec<(&'mapping str, Option<&'mapping str>)>,
     /// Whether some come from the mapping.
     has_own_words: bool,
+    /// Whether all are ASCII, so that most differ from a value by their length alone.
+    are_words_ascii: bool,
     /// Whether the texts being read have leading zeros: then none has lost any, and a value that is too short is not an
     /// earlier hour.
     has_noughts: bool,
@@ -76,7 +78,14 @@ impl<'mapping> Reading<'mapping> {
                 words.extend(code.words.iter().map(|it| (*it, Some(code.name))));
             }
         }
-        Self { kind: column.kind, spelling, words, has_own_words, has_noughts: false }
+        Self {
+            kind: column.kind,
+            spelling,
+            are_words_ascii: words.iter().all(|(word, _)| word.is_ascii()),
+            words,
+            has_own_words,
+            has_noughts: false,
+        }
     }
 
     /// Whether words have a meaning here, so that no value can be read without looking at them.
@@ -181,7 +190,11 @@ impl<'mapping> Reading<'mapping> {
     /// The meaning of a word that the mapping or the program knows.
     fn meaning(&self, text: &str) -> Option<Value<&'mapping str>> {
         let mut words = self.words.iter();
-        let known = words.find(|it| is_same_word(it.0, text));
+        let known = if self.are_words_ascii && text.is_ascii() {
+            words.find(|(word, _)| word.eq_ignore_ascii_case(text))
+        } else {
+            words.find(|(word, _)| is_same_word(word, text))
+        };
         known.map(|it| it.1.map_or(Value::Absent, Value::Read))
     }
 

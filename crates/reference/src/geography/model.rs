@@ -3,13 +3,13 @@
 use std::borrow::Cow;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
+use std::sync::OnceLock;
 
 use serde::{Deserialize, Serialize};
 
 use super::hexagons;
 use super::level::Level;
 use super::levels::{Levels, System};
-use super::nameless::MadeUpNames;
 
 /// The most sectors of a geography.
 pub const SECTORS_MAX: usize = 500_000;
@@ -75,6 +75,16 @@ pub struct Place {
     pub code: String,
     /// Its name.
     pub name: String,
+}
+
+/// The names that were made up for a geography, by code. They follow from the rest of it, so they make no two unequal.
+#[derive(Clone, Debug, Default)]
+pub(super) struct MadeUpNames(pub OnceLock<BTreeMap<String, String>>);
+
+impl PartialEq for MadeUpNames {
+    fn eq(&self, _: &Self) -> bool {
+        true
+    }
 }
 
 /// All places, each list sorted by code.

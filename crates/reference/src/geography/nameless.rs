@@ -1,22 +1,12 @@
 //! What pages and sheets call a place that has only a code, such as a hexagon or an MSOA without its name: `Leeds, 3 km NE`.
 
 use std::collections::BTreeMap;
-use std::sync::OnceLock;
 
+use super::model::MadeUpNames;
 use crate::{Geography, Level, Town};
 
 /// Longitude and latitude in degrees.
 type Point = (f64, f64);
-
-/// The names that were made up for a geography, by code. They follow from the rest of it, so they make no two unequal.
-#[derive(Clone, Debug, Default)]
-pub(super) struct MadeUpNames(OnceLock<BTreeMap<String, String>>);
-
-impl PartialEq for MadeUpNames {
-    fn eq(&self, _: &Self) -> bool {
-        true
-    }
-}
 
 impl Geography {
     /// What to call a zone for readers: its own name, or else where it lies; none if its code says enough.

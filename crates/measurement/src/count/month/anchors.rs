@@ -127,6 +127,7 @@ impl Anchors {
             // The nearest mast serves a real phone only one time in five, so a tile often misses a small zone.
             let ends = ground
                 .sector(address)
+                .filter(|own| places.open_districts.contains(&own.district))
                 .map(|own| Point::new(own.lat, own.lon))
                 .zip(network.point(it.mast));
             let is_address = ends.is_some_and(|(address, mast)| address.distance_m(mast) <= ECHO_M)

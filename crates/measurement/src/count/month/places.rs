@@ -10,10 +10,11 @@
 //! all in working hours: it is a place of its own. Proof: ../tally.md. Source: products §10.
 
 use std::cmp::Reverse;
+use std::collections::BTreeSet;
 
 use reference::Network;
 
-use super::Sighting;
+use super::{Ground, Sighting};
 use vault::stay::{HOUR_STEPS, SegmentKind};
 
 const RADIUS_M: f64 = 750.0;
@@ -90,10 +91,14 @@ pub struct Places {
     around: (Vec<u32>, Vec<usize>),
     /// By the number of a mast.
     spacings_m: Vec<f64>,
+    /// The districts that any mast serves. A sensitive place may have shut the others.
+    pub open_districts: BTreeSet<u16>,
 }
 
 impl Places {
-    pub fn new(network: &Network) -> Self {
+    pub fn new(ground: &Ground) -> Self {
+        let network = &ground.network;
+        let served = network.masts().iter().flat_map(reference::Mast::sectors);
         let near = |mast: &u32| network.mast(*mast).into_iter().flat_map(|it| &it.near);
         let (mut around, mut own) = ((Vec::new(), vec![0]), Vec::<u32>::new());
         for mast in network.masts() {
@@ -110,6 +115,9 @@ impl Places {
             positions,
             around,
             spacings_m: spacings_m(network),
+            open_districts: served
+                .filter_map(|(sector, _)| ground.district(ground.spot(sector)))
+                .collect(),
         }
     }
 

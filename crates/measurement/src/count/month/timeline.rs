@@ -47,7 +47,7 @@ impl Timeline {
         Self {
             clock: Clock::new(&ground.days),
             sightings: Vec::new(),
-            places: Places::new(&ground.network),
+            places: Places::new(ground),
             hours: Vec::new(),
             visits: Vec::new(),
             ways: Ways::default(),

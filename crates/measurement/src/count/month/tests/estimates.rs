@@ -104,8 +104,17 @@ fn whoever_sleeps_near_the_address_lives_there_even_if_the_tile_misses_it() {
         ..mast.clone()
     });
     ground.network = Arc::new(Network::new(moved.collect()));
-    let mut month = Month::new(Arc::new(ground));
-    let homes = ["0:00-24:00@1", "0:00-24:00@2"]
-        .map(|day| month.of(resident(7), &[&segments(day)]).night_home());
-    assert_eq!(homes, [0, 2].map(|mast| u32::from(sector(mast))));
+    let home = |ground: &Ground, day| {
+        Month::new(Arc::new(ground.clone())).of(resident(7), &[&segments(day)]).night_home()
+    };
+    assert_eq!(
+        ["0:00-24:00@1", "0:00-24:00@2"].map(|day| home(&ground, day)),
+        [0, 2].map(|mast| u32::from(sector(mast)))
+    );
+    ground.network = Arc::new((*ground.network).clone().without_positions(|mast, _| mast == 0));
+    assert_eq!(
+        home(&ground, "0:00-24:00@1"),
+        u32::from(sector(1)),
+        "nobody is put into a district that is shut"
+    );
 }
