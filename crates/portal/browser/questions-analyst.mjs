@@ -4,7 +4,8 @@ import assert from "node:assert/strict";
 import { download, press, rowsOf, says } from "./browser.mjs";
 import { cell, sum } from "./questions-places.mjs";
 
-const VENUE = "LU3";
+/** The postcode sector of the stadium, and the districts within 2 km of it. */
+const VENUE = "LU3 2", AROUND = ["LU3", "LU4"];
 
 async function runStatement({ page, enter }, sql) {
   await enter("Enter as analyst");
@@ -24,15 +25,15 @@ async function countCrowd({ page, enter, check }) {
   await says(page, "covers no such place");
   await page.getByLabel("Venue").fill(VENUE.toLowerCase());
   await press(page, "Show the price");
-  await says(page, "beyond those of Wednesday 30 September 2026");
+  await says(page, "beyond those of Wednesday 30 September 2026", ...AROUND);
   await check("event-price");
   await press(page, "Count the crowd");
 }
 
-/** Holds a figure of the brief against the spectators who live outside the venue's district. */
+/** Holds a figure of the brief against the spectators who live outside the venue's districts. */
 async function ofCrowd(demo, locator, isCounted = () => true) {
   await countCrowd(demo);
-  return demo.holds(await demo.figure(locator), sum(demo.truthFile("crowd.csv").filter(it => it.district !== VENUE && isCounted(it))));
+  return demo.holds(await demo.figure(locator), sum(demo.truthFile("crowd.csv").filter(it => !AROUND.includes(it.district) && isCounted(it))));
 }
 
 export const questions = {

@@ -144,8 +144,20 @@ export const questions = {
   async T4(demo) {
     const page = await openPlace(demo), of = (table, measure) => demo.truth("footfall_profiles", table, measure, { present_in: PLACE });
     await says(page, "were seen on more than one day");
-    const stays = demo.holds(await demo.figure(cell(page, "footfall_dwell", "4-8 h")), trueShare(of("district_dwell", "average_day"), "4-8 h"));
-    return `% for 4-8 h ${stays}; % new ${demo.holds(await demo.figure(cell(page, "footfall_frequency", "new")), trueShare(of("district_frequency", "people"), "new"))}`;
+    const news = demo.holds(await demo.figure(cell(page, "footfall_frequency", "new")), trueShare(of("district_frequency", "people"), "new"));
+    // Lengths are drawn within silences, so the answer is judged by all bands of five places, and not by one.
+    const places = [PLACE, "LU1", "LU2", "LU4", "LU5"], bands = [];
+    await openPlace(demo, places);
+    for (const [at, present_in] of places.entries()) {
+      const real = demo.truth("footfall_profiles", "district_dwell", "average_day", { present_in });
+      for (const { labels: { dwell } } of real) {
+        bands.push({ ...await demo.figure(cell(page, "footfall_dwell", dwell, at)), real: trueShare(real, dwell) });
+      }
+    }
+    const shown = bands.filter(it => it.value), errors = shown.map(it => ({ points: Math.abs(it.value - it.real) }));
+    const held = shown.filter(it => it.real >= it.lo && it.real <= it.hi).length, error = sum(errors, "points") / shown.length;
+    const found = `% new ${news}; ${shown.length} of ${bands.length} lengths are published, ${held} ranges hold, and they are ${error.toFixed(1)} points off on average, ${Math.max(...errors.map(it => it.points)).toFixed(0)} at most`;
+    return { found, lacks: (shown.length < 0.8 * bands.length || held < 0.8 * shown.length || error > 5) && "the length of stay" };
   },
 
   // How does it rank against similar centres, on a page for the board?

@@ -143,9 +143,14 @@ pub async fn customer(visit: &Arc<Visit>) -> Option<serde_json::Value> {
 pub fn page(visit: &Visit) -> Answer {
     let Demo { psql, stadium, match_day, zone, .. } = near(visit).ok_or_else(Refusal::not_found)?;
     let day = match_day.as_ref().map(|(day, place)| [day.to_string(), place.clone()]);
+    // The stadium's masts stand in several districts, so a crowd is counted around its position.
+    let venues = visit.portal.service.run().policy.event_venues();
+    let venue = venues
+        .first()
+        .map_or_else(|| stadium.clone(), |it| format!("{},{}", it.latitude, it.longitude));
     Ok(Page::new(
         "demo.html",
-        json!({ "psql": psql, "stadium": stadium, "day": day, "zone": zone }),
+        json!({ "psql": psql, "stadium": stadium, "venue": venue, "day": day, "zone": zone }),
     ))
 }
 

@@ -95,7 +95,11 @@ impl<'cells> Partition<'cells> {
     pub fn with_small_hidden_cells(self) -> Self {
         let smallest = self.cells.iter().filter_map(|it| it.value).fold(f64::INFINITY, f64::min);
         let most: f64 = self.cells.iter().filter(|it| it.value.is_none()).map(|_| smallest).sum();
-        let hidden = Ratio { value: self.hidden.value.min(most / 2.0), lo: 0.0, hi: self.hidden.hi.min(most) };
+        let hidden = Ratio {
+            value: self.hidden.value.min(most / 2.0),
+            lo: 0.0,
+            hi: self.hidden.hi.min(most),
+        };
         Self { hidden, ..self }
     }
 
@@ -161,8 +165,11 @@ mod tests {
 
     #[test]
     fn one_hidden_length_of_stay_cannot_take_half_of_the_visitors() {
-        let cells = [("short", 0.0), ("middle", 200.0), ("long", 700.0)].map(|(code, it)| Cell::example(code, it));
-        let whole = Partition::new(&cells, Some(&Cell::example("", 1_800.0))).unwrap().with_small_hidden_cells();
+        let cells = [("short", 0.0), ("middle", 200.0), ("long", 700.0)]
+            .map(|(code, it)| Cell::example(code, it));
+        let whole = Partition::new(&cells, Some(&Cell::example("", 1_800.0)))
+            .unwrap()
+            .with_small_hidden_cells();
         assert!((whole.share(|it| it.code == "long").unwrap().value - 0.7).abs() < 1e-9);
     }
 }

@@ -108,7 +108,7 @@ fn slices_of(table: &Table) -> Result<Vec<Slice>> {
     Ok(all.into_iter().map(slice).collect())
 }
 
-/// The published flows, the largest first. They are trips if the pairs that have trips hold half of the people, and else people:
+/// The published flows, the largest first. They are trips if the pairs that have trips hold a fifth of the people, and else people:
 /// a ranking of the few pairs that have trips would leave out larger ones.
 fn flows(
     table: &Table,
@@ -124,7 +124,7 @@ fn flows(
             people.iter().filter(|(cell, to)| with_trips.contains(&(&cell.code, to)) == has_trips);
         own.filter_map(|(cell, _)| cell.value).sum::<f64>()
     });
-    let is_of_trips = !trips.is_empty() && covered >= others;
+    let is_of_trips = !trips.is_empty() && 4.0 * covered >= others;
     let (measure, pairs) = if is_of_trips { (counted, trips) } else { ("people", people) };
     let mut flows: Vec<Flow> = pairs.into_iter().map(|(cell, to)| Flow { cell, to }).collect();
     flows.sort_by(|one, other| other.size().total_cmp(&one.size()));

@@ -33,9 +33,8 @@ pub fn complete_policy(instance: &Instance, stadium: &Sector) -> Result<()> {
     if text.contains("\n[safeguards]") || !read_ledger(instance)?.entries().is_empty() {
         return Ok(());
     }
-    // Within 200 suits so large a crowd, and leaves most of the reserve to the analyst.
     let venue = format!(
-        "[[event_venues]]\nname = \"{VENUE}\"\nkind = \"sports\"\nlatitude = {:?}\nlongitude = {:?}\nwithin = 200\n",
+        "[[event_venues]]\nname = \"{VENUE}\"\nkind = \"sports\"\nlatitude = {:?}\nlongitude = {:?}\n",
         stadium.lat, stadium.lon
     );
     fs::write(&path, format!("{text}{SAFEGUARDS}\n{venue}"))

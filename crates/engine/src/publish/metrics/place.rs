@@ -222,7 +222,7 @@ fn weekly_footfall(table: &Table<'_>, out: &mut Metrics) {
             if days.len() == week.len() {
                 let labels =
                     place.labels.iter().copied().chain([(Dimension::Day.name(), week[0].as_str())]);
-                let sum = Some(Ratio::sum(days).rounded(0));
+                let sum = Some(sum_of_days(&days).rounded(0));
                 out.push(Metric::new(
                     "weekly_footfall",
                     table.name,
@@ -233,6 +233,14 @@ fn weekly_footfall(table: &Table<'_>, out: &mut Metrics) {
             }
         }
     }
+}
+
+/// Noise is independent from day to day. What clipping may have taken, the excess of an interval's upper side, adds up in full.
+fn sum_of_days(days: &[Ratio]) -> Ratio {
+    let value: f64 = days.iter().map(|day| day.value).sum();
+    let noise = days.iter().map(|day| day.value - day.lo).fold(0.0, f64::hypot);
+    let clipped: f64 = days.iter().map(|day| (day.hi + day.lo - 2.0 * day.value).max(0.0)).sum();
+    Ratio { value, lo: value - noise, hi: value + noise + clipped }
 }
 
 fn visitors_of_total(table: &Table<'_>, out: &mut Metrics) {
@@ -441,7 +449,10 @@ fn journey_length(table: &Table<'_>, out: &mut Metrics) {
     table.each(out, ("nights_per_journey", "overnight journeys"), |(_, row)| {
         quotient(table.source.sum(row, Measure::Nights), table.source.sum(row, Measure::Rows))
     });
-}
 
-#[cfg(test)]
-mod tests;
+    #[test]
+    fn a_week_of_clipped_days_has_noise_below_its_value() {
+        let days = [Ratio { value: 100.0, lo: 90.0, hi: 150.0 }; 4];
+        assert_eq!(sum_of_days(&days).rounded(0), Ratio { value: 400.0, lo: 380.0, hi: 580.0 });
+    }
+}

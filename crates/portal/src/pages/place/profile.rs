@@ -73,7 +73,8 @@ fn as_shares(
             series.cells.iter_mut().for_each(keep_unshared_error);
         }
         let Some(whole) = Partition::new(&series.cells, total) else { return Ok(None) };
-        let whole = if question.by == [Dimension::Dwell] { whole.with_small_hidden_cells() } else { whole };
+        let whole =
+            if question.by == [Dimension::Dwell] { whole.with_small_hidden_cells() } else { whole };
         if subjects.len() == 1 {
             let returning = whole
                 .share(|it| it.code != "new")
