@@ -98,5 +98,5 @@ pub(crate) const PROFILE: &str = "QUORATE_PROFILE";
 
 /// The build profile of optimised programs.
 pub(crate) fn profile() -> String {
-    env::var(PROFILE).unwrap_or_else(|_| "measure".to_owned())
+    env::var(PROFILE).unwrap_or_else(|_| "release".to_owned())
 }

@@ -28,9 +28,6 @@ const VERSION: &str = env!("CARGO_PKG_VERSION");
 /// The notice that goes with the built-in geography.
 const ATTRIBUTION: &str = "crates/reference/pack/ATTRIBUTION.txt";
 
-/// 60 MB: what the program `quorate` should weigh at most.
-const SIZE_GOAL: u64 = 60_000_000;
-
 /// A shipped program, and the crate that builds it.
 #[derive(Clone, Copy)]
 struct Program {
@@ -154,9 +151,7 @@ fn seal(folder: &Path, key: Option<&Path>) -> Outcome {
     for path in below(folder)? {
         let (name, size) = (path.strip_prefix(folder)?.display(), path.metadata()?.len());
         sums += &format!("{}  {name}\n", hex(&Sha256::digest(fs::read(&path)?)));
-        let is_heavy = path.ends_with(download("quorate")) && size > SIZE_GOAL;
-        let note = if is_heavy { ", above the goal of 60 MB" } else { "" };
-        println!("{name}: {}.{} MB{note}", size / 1_000_000, size / 100_000 % 10);
+        println!("{name}: {}.{} MB", size / 1_000_000, size / 100_000 % 10);
     }
     let path = folder.join("SHA256SUMS");
     fs::write(&path, sums)?;

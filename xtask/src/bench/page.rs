@@ -47,7 +47,7 @@ const WORKLOADS: [(&str, &str, &str); 9] = [
     (
         "wires",
         "Questions in SQL over each protocol, timed by one client on loopback. PostgreSQL's protocol goes through the relay to a private PostgreSQL.\n\
-         `cargo install` does not optimise the server and the planner of SQL; [the packages](design/build.md) do, and were not measured",
+         The measured program had neither an optimised server nor a memory of [repeated statements](design/scale.md#statements)",
         "a 95th percentile under 20 ms for released tables, 10 ms for a stored answer and 3 s for a new question; new answers and failures arrive at multiples of 250 ms",
     ),
     ("w7", "Exact discrete Gaussian draws, one core, beside OpenDP", "3 million a second"),

@@ -18,7 +18,7 @@ const STEPS: &[Step] = &[
     Step {
         name: "gate",
         title: "How often a cell at the floor is shown, over ten million draws",
-        command: "run --locked --quiet --profile measure --package quorate-privacy --features seeded-entropy --example gate_frequency",
+        command: "run --locked --quiet --release --package quorate-privacy --features seeded-entropy --example gate_frequency",
     },
     Step {
         name: "large-groups",
