@@ -449,10 +449,7 @@ fn journey_length(table: &Table<'_>, out: &mut Metrics) {
     table.each(out, ("nights_per_journey", "overnight journeys"), |(_, row)| {
         quotient(table.source.sum(row, Measure::Nights), table.source.sum(row, Measure::Rows))
     });
-
-    #[test]
-    fn a_week_of_clipped_days_has_noise_below_its_value() {
-        let days = [Ratio { value: 100.0, lo: 90.0, hi: 150.0 }; 4];
-        assert_eq!(sum_of_days(&days).rounded(0), Ratio { value: 400.0, lo: 380.0, hi: 580.0 });
-    }
 }
+
+#[cfg(test)]
+mod tests;

@@ -60,6 +60,7 @@ const PAGES: &[(&str, &str, Need)] = &[
     ("/map.pmtiles", "?/map.pmtiles", Catalog),
     ("/locate.json", "/locate.json?q=HS1", Catalog),
     ("/flows", "/flows", Reader),
+    ("/reports", "/reports", Reader),
     ("/area", "/area", Reader),
     ("/areas", "/areas", Office),
     ("/map.json", "/map.json?lon=-6.4&lat=58.2", Constant),

@@ -209,3 +209,9 @@ fn a_week_of_footfall_needs_all_its_days() {
         ["weekly_footfall M1 2026-10-05: 7000"]
     );
 }
+
+#[test]
+fn a_week_of_clipped_days_has_noise_below_its_value() {
+    let days = [Ratio { value: 100.0, lo: 90.0, hi: 150.0 }; 4];
+    assert_eq!(sum_of_days(&days).rounded(0), Ratio { value: 400.0, lo: 380.0, hi: 580.0 });
+}
