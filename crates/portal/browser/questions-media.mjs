@@ -7,15 +7,15 @@ const total = (rows, column) => rows.reduce((sum, it) => sum + Number(it[column]
 const cellOf = (page, code, column) => page.locator(`.listing tr[data-code="${code}"] .${column}`);
 const listed = page => page.locator(".listing tbody tr").evaluateAll(all => all.map(it => it.dataset.code));
 
-let webTruth;
+const webTruth = {};
 
 /** The customers of a group who truly used a site, or with "" any site. */
-function users(demo, site, group = {}) {
-  webTruth ??= demo.truthFile("web.csv");
-  return total(webTruth.filter(it => it.name === site && Object.entries(group).every(([key, code]) => it[key] === code)), "people");
+function users(demo, site, group = {}, operator = "operator") {
+  webTruth[operator] ??= demo.truthFile("web.csv", operator);
+  return total(webTruth[operator].filter(it => it.name === site && Object.entries(group).every(([key, code]) => it[key] === code)), "people");
 }
 
-const reach = (demo, site, group) => 100 * users(demo, site, group) / users(demo, "", group);
+const reach = (demo, site, group, operator) => 100 * users(demo, site, group, operator) / users(demo, "", group, operator);
 const adults = (demo, site) => demo.truth("web_audience", "site", "people", { site })[0].adults;
 
 async function choose(page, choices) {
@@ -29,10 +29,11 @@ async function build(demo, role, choices) {
   await choose(demo.page, choices);
 }
 
-/** Takes the suggested price; the answer is stored if this folder was asked before. */
-async function pay(demo, name) {
+/** Takes the suggested price, or the most accurate one; the answer is stored if this folder was asked before. */
+async function pay(demo, name, { isMostAccurate = false } = {}) {
   const { page } = demo;
   if (await page.locator("#answered").count()) return "free, as it was asked before";
+  if (isMostAccurate) await page.locator("#offer").getByRole("radio").first().check();
   const price = await page.locator("#offer tr:has(:checked) td").last().innerText();
   await demo.check(name);
   await press(page, "Ask at this price");
@@ -82,13 +83,15 @@ export const questions = {
 
   async M2(demo) {
     const { page } = demo, group = { gender: "F", age_band: "25-34" };
-    await build(demo, "analyst", { "From age": "25", "To age": "34", Gender: "Women" });
-    const price = await pay(demo, "audience-price"), sites = await listed(page);
+    // One month's reserve does not pay for the match, the rivals' minutes and this.
+    await build(demo, "analyst", { "From age": "25", "To age": "34", Gender: "Women", Month: "September 2026" });
+    const trueReach = (site, among) => reach(demo, site, among, "operator-september");
+    const price = await pay(demo, "audience-price", { isMostAccurate: true }), sites = await listed(page);
     assert(sites.length >= 10, `${sites}`);
-    const largest = demo.holds(await demo.figure(cellOf(page, sites[0], "reach")), reach(demo, sites[0], group));
+    const largest = demo.holds(await demo.figure(cellOf(page, sites[0], "reach")), trueReach(sites[0], group));
     await press(page, "By index");
     const [best] = await listed(page);
-    const index = demo.holds(await demo.figure(cellOf(page, best, "index")), 100 * reach(demo, best, group) / reach(demo, best));
+    const index = demo.holds(await demo.figure(cellOf(page, best, "index")), 100 * trueReach(best, group) / trueReach(best));
     await demo.check("audience-answer");
     await demo.picture("audience-index", page.locator(".heading"), page.locator(".listing tbody tr").nth(4));
     return `${sites.length} sites, ${price}; reach of ${sites[0]}: ${largest}; index of ${best}: ${index}`;
@@ -136,7 +139,7 @@ export const questions = {
     // A release has the minutes of the largest sites only; those of a category's leaders are a priced question.
     await build(demo, "analyst", { Category: "News" });
     await press(page, /See the price of this audience.s time spent/);
-    const price = await pay(demo, "time-price"), timed = [];
+    const price = await pay(demo, "time-price", { isMostAccurate: true }), timed = [];
     for (const site of await listed(page)) {
       const shown = await demo.figure(cellOf(page, site, "minutes"));
       if (shown.value) timed.push(`${site} ${demo.holds(shown, demo.truthFile("visits.csv").find(it => it.site === site).minutes / users(demo, site))}`);
