@@ -90,8 +90,10 @@ export const questions = {
 
   // Who was in it: age, gender, visitors from abroad?
   async E4(demo) {
-    const young = await ofCrowd(demo, cell(demo.page, "event-ages", "18-34"), it => ["18-24", "25-34"].includes(it.age_band));
     const women = await ofCrowd(demo, cell(demo.page, "event-genders", "Women"), it => it.gender === "F");
+    const youngest = cell(demo.page, "event-ages", "18-34");
+    if (!await youngest.count()) return { found: `women ${women}`, lacks: "those aged 18-34, and visitors from abroad" };
+    const young = await ofCrowd(demo, youngest, it => ["18-24", "25-34"].includes(it.age_band));
     return { found: `aged 18-34 ${young}; women ${women}`, lacks: "visitors from abroad" };
   },
 };
