@@ -129,7 +129,7 @@ await step("Buyer: with the keyboard alone", async () => {
     assert.fail(`Tab never reaches ${selector}`);
   };
   const enter = () => Promise.all([page.waitForEvent("load"), page.keyboard.press("Enter")]);
-  await reach("main a.button"); await enter();
+  await reach('a[href^="/sign-in"]'); await enter();
   await reach("#name"); await page.keyboard.type("bea");
   await reach("#password"); await page.keyboard.type(PASSWORD); await enter();
   await reach("main #q"); await page.keyboard.type("ls1 4ap"); await enter();
