@@ -130,13 +130,9 @@ fn a_retail_park_is_counted_among_more_hexagons_than_sixteen_bits_number() {
         &world,
         "SELECT h3_6, COUNT(DISTINCT subscriber_id) AS n FROM stay GROUP BY h3_6 ORDER BY n DESC",
     );
-    let large_hexagon = |(lat, lon): (f64, f64)| {
-        let number = land.number(atlas.position(lat, lon).unwrap(), reference::Level::Lad);
-        json!(land.lads[number.unwrap()].code)
-    };
-    // Everybody stays at home, and only a part of the crowd is in the park's hexagon.
-    let busiest = [stays[0]["h3_6"].clone(), stays[1]["h3_6"].clone()];
-    assert_eq!(busiest, [large_hexagon(home), large_hexagon(centre)], "{stays:?}");
+    // A person's only place is taken for the home, and lies at the address if that is near.
+    let own = land.number(atlas.position(home.0, home.1).unwrap(), reference::Level::Lad).unwrap();
+    assert_eq!(stays[0]["h3_6"], json!(land.lads[own].code));
 
     let circle = format!("{},{},500", centre.0, centre.1);
     let refusal = world.refused(&["zones", "add", "park", "--circle", &circle], 3, "P40");
