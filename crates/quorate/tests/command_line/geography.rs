@@ -109,8 +109,8 @@ fn a_retail_park_is_counted_among_more_hexagons_than_sixteen_bits_number() {
         .find(|it| metres(*it, CENTRE) < 45_000.0)
         .unwrap();
     let atlas = reference::Atlas::new(&land);
-    // Everybody lives in one hexagon outside the park; the crowd thins out around it.
-    let home = beside(centre, 1_500.0, 0.0);
+    // Everybody lives in one hexagon, too far away for the park to pass for the home; the crowd thins out around it.
+    let home = beside(centre, 4_400.0, 0.0);
     let crowd = grid(centre, 60, 20.0).into_iter().filter(|it| metres(*it, centre) < 500.0);
     let people: Vec<_> = crowd.chain(grid(centre, 80, 25.0)).map(|it| [home, it]).collect();
     let hexagon = |it: (f64, f64)| &land.sectors[atlas.position(it.0, it.1).unwrap()].code;
@@ -130,8 +130,8 @@ fn a_retail_park_is_counted_among_more_hexagons_than_sixteen_bits_number() {
         &world,
         "SELECT h3_6, COUNT(DISTINCT subscriber_id) AS n FROM stay GROUP BY h3_6 ORDER BY n DESC",
     );
-    // A person's only place is taken for the home, and lies at the address if that is near.
-    let own = land.number(atlas.position(home.0, home.1).unwrap(), reference::Level::Lad).unwrap();
+    let own =
+        land.number(atlas.position(centre.0, centre.1).unwrap(), reference::Level::Lad).unwrap();
     assert_eq!(stays[0]["h3_6"], json!(land.lads[own].code));
 
     let circle = format!("{},{},500", centre.0, centre.1);
