@@ -140,7 +140,7 @@ impl<'vault> Ranges<'vault> {
         for (range, item) in self.all().zip(items) {
             let is_missing = !self.there.contains(&item.name);
             let writer =
-                ArrowWriter::try_new(Vec::new(), schema.clone(), Some(table::properties()?));
+                ArrowWriter::try_new(Vec::new(), schema.clone(), Some(table::properties(&schema)?));
             let mut writer = writer.map_err(unwritable)?;
             while let Some((batch, path)) =
                 left.take().map(Ok).or_else(|| batches.next()).transpose()?
