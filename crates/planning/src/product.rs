@@ -66,15 +66,19 @@ impl Product {
 }
 
 /// All products, in the order in which `release run --all` takes them.
+///
+/// Footfall leads those of stays. It pays for the most precise calibration, which then serves them all.
 pub fn all() -> impl Iterator<Item = &'static Product> + Clone {
-    ALL.into_iter().chain([
-        &footfall::FOOTFALL,
-        &footfall::FOOTFALL_PROFILES,
-        &footfall::ZONE_FOOTFALL,
-    ])
+    let with_footfall = ALL.into_iter().flat_map(|product| {
+        (product.name == place::VISITORS.name)
+            .then_some(&footfall::FOOTFALL)
+            .into_iter()
+            .chain([product])
+    });
+    with_footfall.chain([&footfall::FOOTFALL_PROFILES, &footfall::ZONE_FOOTFALL])
 }
 
-/// The first 22 of [`all`] products. Its length is part of the released interface, so it gains none.
+/// [`all`] products but those of footfall. Its length is part of the released interface, so it gains none.
 pub const ALL: [&Product; 22] = [
     &residents::RESIDENTS,
     &presence::PRESENCE,

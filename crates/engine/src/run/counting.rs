@@ -339,8 +339,13 @@ impl Counter<'_> {
             return Ok(vec![count_with(&shelf, own, (snapshot, &effort), &check)?]);
         }
         let tables = jobs.iter().map(|it| tables_of(&it.0, snapshot));
-        check(&tables.collect::<Result<Vec<_>>>()?.concat())?;
-        count_all(&plans, snapshot, &effort)
+        let tables = tables.collect::<Result<Vec<_>>>()?.concat();
+        // The digests are checked on one core while the others count. No count of a damaged table is returned.
+        std::thread::scope(|scope| {
+            let counting = scope.spawn(|| count_all(&plans, snapshot, &effort));
+            check(&tables)?;
+            counting.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))
+        })
     }
 }
 

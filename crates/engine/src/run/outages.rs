@@ -4,7 +4,8 @@
 //! is taken over the loaded hours that have the cell's labels; of a pair of places, it is the larger. Reads the
 //! operator's list, masts and the calendar, never a person's row.
 
-use std::collections::BTreeMap;
+use std::cell::LazyCell;
+use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::Timestamp;
 use jiff::civil::Date;
@@ -64,12 +65,14 @@ impl<'own> Lost<'own> {
         if outages.is_empty() && masts.closures.is_empty() {
             return Ok(None);
         }
-        let (network, atlas) = (&masts.open, Atlas::new(&snapshot.geography));
+        let (network, atlas) = (&masts.open, LazyCell::new(|| Atlas::new(&snapshot.geography)));
         let days: Vec<Date> = snapshot.days(plan.view).into_iter().collect();
         let left_out = masts.districts_left_out();
         let withheld = withheld_districts(plan, snapshot, &masts);
+        let ever_withheld: BTreeSet<u16> =
+            withheld.values().flatten().chain(&left_out).copied().collect();
         let (mut sites, mut sectors) = (MastSites::default(), BTreeMap::<usize, Service>::new());
-        for mast in network.masts() {
+        for mast in network.masts().iter().filter(|_| !outages.is_empty()) {
             sites.add(mast.lat, mast.lon);
         }
         let mut by_mast = BTreeMap::<u32, BTreeMap<Hour, f64>>::new();
@@ -99,6 +102,13 @@ impl<'own> Lost<'own> {
                 (by_mast.remove(&number).unwrap_or_default(), masts.closures.get(&number));
             for (sector, share) in shares {
                 let district = snapshot.geography.sectors.get(sector).map(|it| it.district);
+                if closure.is_none()
+                    && lost.is_empty()
+                    && district.is_none_or(|it| !ever_withheld.contains(&it))
+                {
+                    sectors.entry(sector).or_default().masts += share;
+                    continue;
+                }
                 let is_shut = |day: &Date| {
                     closure.is_some_and(|it| it.is_shut || it.days_dropped.contains(*day))
                         || district.is_some_and(|it| {

@@ -249,7 +249,7 @@ impl Run<'_> {
     /// A fault when that release differs from what was published, or as [`ledger_error`].
     pub fn weighed(&self, plan: &PrivatePlan, partner: &Partner) -> Result<PrivatePlan> {
         let reads_all = partner.places.is_none() && partner.authority.is_none();
-        let product = planning::product::all().find(|it| it.view == plan.view);
+        let product = planning::product::ALL.into_iter().find(|it| it.view == plan.view);
         let Some(product) = product.filter(|_| reads_all && prior::table(plan).is_some()) else {
             return Ok(plan.clone());
         };

@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 use super::blocks::{Sources, shared};
 use super::counters::Counters;
 use super::crossing::Crossing;
+use super::headcount::Headcount;
 use super::inputs;
 use super::joint::Joint;
 use super::list_cells::ListCells;
@@ -33,7 +34,10 @@ impl Counting {
     /// Whether the cells of `plan` depend on the constants.
     #[must_use]
     pub fn needs_constants(plan: &PrivatePlan) -> bool {
-        plan.view.is_weighted() && plan.marginals().any(|it| it.1.has_amounts())
+        let reads_weights =
+            |family| Headcount::of(plan, family).is_none_or(|it| it == Headcount::ByLength);
+        plan.view.is_weighted()
+            && plan.marginals().any(|(family, table)| table.has_amounts() && reads_weights(family))
     }
 }
 
