@@ -60,7 +60,7 @@ impl Segmenter {
         &mut self,
         person: u32,
         events: &[Sighting],
-        day: &LocalDay,
+        day: LocalDay,
         network: &Network,
     ) -> impl Iterator<Item = Segment> {
         self.runs.clear();
@@ -177,7 +177,7 @@ fn mark_as_moves(segments: &mut [Segment]) {
 }
 
 /// Whether the silence between two seconds is short enough to lie within a stay.
-fn is_short(from: u32, to: u32, day: &LocalDay) -> bool {
+fn is_short(from: u32, to: u32, day: LocalDay) -> bool {
     let by_day = || {
         let daytime = day.span(DAYTIME);
         to.min(seconds(daytime.end)).saturating_sub(from.max(seconds(daytime.start)))

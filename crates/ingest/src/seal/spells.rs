@@ -9,7 +9,7 @@ use vault::stay::{LocalDay, SPELL_HOURS, SPELL_SECONDS};
 use super::segment::{Sighting, seconds};
 
 /// Replaces `half` by the events of the spells that a coin keeps; returns how many spells open by day, of all and of these.
-pub fn thin(events: &[Sighting], day: &LocalDay, half: &mut Vec<Sighting>) -> [u8; 2] {
+pub fn thin(events: &[Sighting], day: LocalDay, half: &mut Vec<Sighting>) -> [u8; 2] {
     let hours = day.span(SPELL_HOURS);
     let (hours, mut spells, mut rest) = (seconds(hours.start)..seconds(hours.end), [0; 2], events);
     half.clear();
@@ -46,7 +46,7 @@ mod tests {
             // A spell before 06:00, three by day, and one from 22:00.
             let spells: [&[u32]; 5] = [&[350, 370], &[600, 601, 629], &[630], &[1_319], &[1_350]];
             let events: Vec<Sighting> = spells.concat().into_iter().map(at).collect();
-            let [all, of_half] = thin(&events, &day, &mut half);
+            let [all, of_half] = thin(&events, day, &mut half);
             let found = spells.map(|own| own.iter().filter(|it| half.contains(&at(**it))).count());
             assert!(found.iter().zip(spells).all(|it| [0, it.1.len()].contains(it.0)));
             assert_eq!(

@@ -125,7 +125,7 @@ impl<'ground> StaySealer<'ground> {
 
     /// Appends the segments of the person whose devices were taken, and then those of half of the spells.
     pub fn end_day(&mut self, (day, person): (u8, u32), out: &mut Vec<StayRow>) {
-        if let Some(local) = self.ground.days.get(&day) {
+        if let Some(&local) = self.ground.days.get(&day) {
             let [all, half] = spells::thin(&self.followed, local, &mut self.other);
             for (events, spells, is_thinned) in
                 [(&self.followed, all, false), (&self.other, half, true)]

@@ -154,11 +154,30 @@ impl Counts {
         self.bins.get_mut(bin).into_iter().for_each(|it| it.add(position(cell), 1));
     }
 
-    /// Counts one more person in each of these cells.
+    /// Counts one more person in each of these cells; `room` is for their positions.
     #[inline]
-    pub(super) fn count(&mut self, cells: impl Iterator<Item = u64>) {
-        cells.for_each(|it| self.people.add(position(it), 1));
+    pub(super) fn count(&mut self, cells: impl Iterator<Item = u64>, room: &mut Vec<usize>) {
+        self.people.add_all(positions(cells, room), std::iter::repeat(1));
     }
+
+    /// Adds an amount to sum number `which` of each of these cells.
+    #[inline]
+    pub(super) fn add_amounts(
+        &mut self,
+        which: usize,
+        cells: impl Iterator<Item = u64>,
+        amounts: impl Iterator<Item = u64>,
+        room: &mut Vec<usize>,
+    ) {
+        self.sums[which].add_all(positions(cells, room), amounts);
+    }
+}
+
+#[inline]
+fn positions(cells: impl Iterator<Item = u64>, room: &mut Vec<usize>) -> &mut [usize] {
+    room.clear();
+    room.extend(cells.map(position));
+    room
 }
 
 fn position(cell: u64) -> usize {

@@ -163,21 +163,27 @@ impl MarginalSpec {
     }
 
     /// Counts each person in each of their cells, with their sums and bins; two kept cells lie `width` cells apart.
-    pub fn add(&self, counts: &mut Counts, (kept, width): (&Kept, u64), owners: Owners<'_>) {
+    pub fn add(
+        &self,
+        counts: &mut Counts,
+        (kept, width): (&Kept, u64),
+        owners: Owners<'_>,
+        room: &mut Vec<usize>,
+    ) {
         let of_class = if self.by_class { self.cells } else { 0 };
         let own = |it: &Entry| it.cell() * width + owners.places[it.owner()];
         let cells =
             || kept.entries.iter().map(|it| owners.classes[it.owner()] * of_class + own(it));
-        counts.count(cells());
+        counts.count(cells(), room);
         for (which, (measure, caps, most)) in self.sums.iter().enumerate() {
             let amounts = &kept.amounts[*measure];
             if caps.is_empty() {
-                self.add_clipped(counts, (which, *most), (kept, amounts), own);
+                self.add_clipped(counts, (which, *most), (kept, amounts), own, room);
                 continue;
             }
-            for (cell, amount) in cells().zip(amounts) {
-                counts.add_amount(which, cell, self.cap(caps, cell).min(*amount));
-            }
+            let capped =
+                cells().zip(amounts).map(|(cell, amount)| self.cap(caps, cell).min(*amount));
+            counts.add_amounts(which, cells(), capped, room);
         }
         self.add_rows_by_length(counts, kept, own);
         if let Some((measure, edges)) = &self.quantiles {
@@ -225,6 +231,7 @@ impl MarginalSpec {
         (which, most): (usize, u64),
         (kept, amounts): (&Kept, &[u64]),
         cell: impl Fn(&Entry) -> u64,
+        room: &mut Vec<usize>,
     ) {
         let squares = self.clip.as_ref().filter(|it| self.weighs_sums && !it.is_empty());
         let square = |entry: &Entry| {
@@ -242,10 +249,13 @@ impl MarginalSpec {
             counts.add_amount(which, first + self.cells, 1);
             (first, most)
         };
-        let limits: Vec<(u64, u64)> = kept.spans().map(limit).collect();
-        for (entry, amount) in kept.entries.iter().zip(amounts) {
-            let (first, most) = limits[entry.owner()];
-            counts.add_amount(which, first + cell(entry), most.min(*amount));
-        }
+        let (firsts, limits): (Vec<u64>, Vec<u64>) = kept.spans().map(limit).unzip();
+        let cells = kept.entries.iter().map(|entry| firsts[entry.owner()] + cell(entry));
+        let cut = kept
+            .entries
+            .iter()
+            .zip(amounts)
+            .map(|(entry, amount)| limits[entry.owner()].min(*amount));
+        counts.add_amounts(which, cells, cut, room);
     }
 }

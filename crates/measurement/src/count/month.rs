@@ -34,7 +34,8 @@ use super::derived_row::DerivedRow;
 use super::person::Person;
 use anchors::Anchors;
 use error::Result;
-use planning::plan::PrivatePlan;
+use planning::plan::{PrivatePlan, snapshot_hours_in};
+use present::{EVERY_HOUR, HourGrid};
 use rows::Habit;
 pub(super) use timeline::Seen;
 use timeline::Timeline;
@@ -106,7 +107,8 @@ impl Ground {
     /// The sector at a position in the geography's list; [`Spot::NONE`] beyond it.
     fn spot(&self, position: usize) -> Spot {
         let own = u32::try_from(position).ok().zip(self.geography.short(position));
-        own.map_or(Spot::NONE, |(position, short)| Spot { position, short })
+        let district = self.geography.sectors.get(position).map_or(u16::MAX, |it| it.district);
+        own.map_or(Spot::NONE, |(position, short)| Spot { position, short, district })
     }
 
     /// The sector in which a person at a mast is counted.
@@ -120,10 +122,13 @@ impl Ground {
 pub struct Spot {
     position: u32,
     short: u16,
+    /// The number of its district, or one beyond all districts.
+    district: u16,
 }
 
 impl Spot {
-    const NONE: Self = Self { position: u32::MAX, short: super::derived_row::NO_SECTOR };
+    const NONE: Self =
+        Self { position: u32::MAX, short: super::derived_row::NO_SECTOR, district: u16::MAX };
 
     fn position(self) -> usize {
         vault::sectors::position(self.position)
@@ -211,6 +216,8 @@ enum RowForm {
     Footfall,
     /// Present people without dates, whose silent hours follow their other days.
     AverageDay,
+    /// Present people by date, with a bit for each hour that any table reads.
+    AtHours(u32),
 }
 
 /// How the rows of a view follow from a month.
@@ -235,6 +242,11 @@ impl Derivation {
             RowForm::Footfall
         } else if view == View::Present && !plan.names(Dimension::Day) {
             RowForm::AverageDay
+        } else if view == View::Present {
+            let dayparts = plan.codes.dayparts();
+            let hours =
+                plan.families.iter().flat_map(|it| snapshot_hours_in(&it.finest(), &dayparts));
+            RowForm::AtHours(hours.fold(0, |all, hour| all | 1 << hour))
         } else if plan.sums(Measure::Kilometres) {
             RowForm::Kilometres
         } else {
@@ -321,7 +333,7 @@ impl Month {
         self.find_habits(anchors);
         if self.stays.is_empty() {
             let life = rows::Life { pieces: &self.timeline.pieces, anchors, ground: &self.ground };
-            life.stays(&self.habits, &self.middles, |_, row| self.stays.push(row.pack()));
+            life.stays(&self.habits, &self.middles, |row| self.stays.push(row.pack()));
         }
     }
 
@@ -400,19 +412,21 @@ impl Lived<'_> {
         let (anchors, seen) = self.infer(false);
         match of.view {
             View::Present => self.month.find_habits(anchors),
+            View::Stay if of.form == RowForm::Footfall => self.month.find_habits(anchors),
             View::Stay => self.month.find_stays(anchors),
             _ => {}
         }
-        let Month { timeline, tally, habits, stays, middles, .. } = &mut *self.month;
+        let Month { timeline, tally, habits, stays, .. } = &mut *self.month;
         let life = rows::Life { pieces: &timeline.pieces, anchors, ground };
         match of.view {
             View::Present => {
                 let first = rows.len();
-                life.snapshots(habits, rows);
+                let hours = if let RowForm::AtHours(hours) = of.form { hours } else { EVERY_HOUR };
+                life.snapshots(habits, hours, rows);
                 if of.form == RowForm::AverageDay {
-                    let (seen_hours, token) = (timeline.seen_hours(ground), self.person.token);
-                    present::impute_silent_hours(&mut rows[first..], &seen_hours, token);
-                    present::add_unseen_visitors(rows, first, &seen_hours, token);
+                    let grid = HourGrid::of(&rows[first..], &timeline.seen_hours(ground));
+                    grid.impute_silent_hours(&mut rows[first..], self.person.token);
+                    grid.add_unseen_visitors(rows, first, self.person.token);
                 }
             }
             View::Migration => {
@@ -420,7 +434,7 @@ impl Lived<'_> {
                 rows.extend(migration::row(migration::home(&anchors, ground), earlier, ground));
             }
             View::Stay if of.form == RowForm::Footfall => {
-                life.stays(habits, middles, |time, row| life.append_footfall(time, row, rows));
+                life.footfall(habits, rows);
             }
             View::ZonePresence if of.form == RowForm::Footfall => {
                 life.in_zones(tally, |time, row| life.append_footfall(time, row, rows));

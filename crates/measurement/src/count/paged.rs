@@ -84,6 +84,33 @@ impl<T: Counter> Paged<T> {
         }
     }
 
+    /// Adds each amount at its position, as [`Self::add`] does; the positions are overwritten.
+    ///
+    /// Pages and counters are seldom in a cache. In two short loops, the processor waits for many of them at once.
+    #[inline]
+    pub fn add_all(&mut self, positions: &mut [usize], amounts: impl Iterator<Item = T>) {
+        let (len, places) = (self.len, &mut self.places[..]);
+        let mut made = u32::try_from(self.pages.len()).unwrap_or(u32::MAX);
+        let index = |page: u32| usize::try_from(page).unwrap_or_default();
+        for at in &mut *positions {
+            let place = places.get_mut(*at / PAGE).filter(|_| *at < len);
+            *at = place.map_or(usize::MAX, |place| {
+                if *place == 0 {
+                    made = made.saturating_add(1);
+                    *place = made;
+                }
+                index(*place - 1) * PAGE + *at % PAGE
+            });
+        }
+        self.pages.resize(index(made), [T::default(); PAGE]);
+        let counters = self.pages.as_flattened_mut();
+        for (at, amount) in positions.iter().zip(amounts) {
+            if let Some(counter) = counters.get_mut(*at) {
+                *counter = counter.plus(amount);
+            }
+        }
+    }
+
     /// The counters that are not zero, with their positions, ascending.
     pub fn some(&self) -> impl Iterator<Item = (usize, T)> + '_ {
         let pages = self.places.iter().enumerate().filter_map(|it| Some((it.0, self.page(*it.1)?)));
@@ -136,7 +163,8 @@ mod tests {
         let (mut plain, mut halves) = (vec![0_u64; len], [Paged::zero(len), Paged::zero(len)]);
         for at in (0..500).map(|_| rng.usize(..len)).chain([0, 0, len - 1, len, len + 99]) {
             plain.get_mut(at).into_iter().for_each(|it| *it += 3);
-            halves[at % 3 % 2].add(at, 3);
+            halves[at % 3 % 2].add(at, 1);
+            halves[at % 2].add_all(&mut [at, at], std::iter::repeat(1));
         }
         let [mut all, other] = halves;
         all.merge(&Sent::from(other).into()).unwrap();

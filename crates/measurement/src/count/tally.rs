@@ -179,6 +179,8 @@ struct Room {
     places: Vec<Vec<u64>>,
     norms: Vec<u64>,
     classes: Vec<u64>,
+    /// The positions of the counters that are added to.
+    counters: Vec<usize>,
 }
 
 impl Tally {
@@ -345,7 +347,7 @@ impl FamilySpec {
 
     /// Adds the kept cells to the counts of each marginal.
     fn add(&self, counts: &mut [Counts], room: &mut Room) {
-        let Room { kept, projected, merged, places, classes, .. } = room;
+        let Room { kept, projected, merged, places, classes, counters, .. } = room;
         let mut is_merged = false;
         for ((marginal, counts), places) in self.marginals.iter().zip(counts).zip(&*places) {
             let (mut own, mut width) = (&*kept, marginal.width);
@@ -359,7 +361,7 @@ impl FamilySpec {
                 }
                 own = merged;
             }
-            marginal.add(counts, (own, width), Owners { places, classes });
+            marginal.add(counts, (own, width), Owners { places, classes }, counters);
         }
     }
 

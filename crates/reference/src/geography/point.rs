@@ -37,6 +37,15 @@ impl Point {
         may_be.then(|| self.distance_m(other)).filter(|it| *it > least)
     }
 
+    /// Whether the distance is at most so many metres, up to 500 km; only a close call costs trigonometry.
+    #[must_use]
+    #[inline]
+    pub fn is_within(self, other: Self, metres: f64) -> bool {
+        // No arc is shorter than its chord.
+        self.chord_squared(other) <= 1.01 * (metres / RADIUS_M).powi(2)
+            && self.distance_over(other, metres).is_none()
+    }
+
     /// The radius of gyration of weighted places, metres: the root of their mean squared distance from their centre.
     #[must_use]
     pub fn gyration_m(places: impl Iterator<Item = (Self, f64)>) -> f64 {

@@ -206,25 +206,26 @@ impl StayRow {
         let (start, steps): (&UInt16Array, &UInt16Array) =
             (column(batch, 1, path)?, column(batch, 2, path)?);
         let codes: &UInt8Array = column(batch, 4, path)?;
-        Ok(rows.map(|row| {
-            let code = codes.value(row);
-            let segment = Segment {
-                person: person.value(row),
-                start: start.value(row),
-                steps: steps.value(row),
-                mast: mast.value(row),
-                kind: SegmentKind::of(code & 3),
-            };
-            Self { segment, is_thinned: code & 4 != 0, spells: (code >> 3).checked_sub(1) }
-        }))
+        let (person, mast) = (&person.values()[rows.clone()], &mast.values()[rows.clone()]);
+        let (start, steps) = (&start.values()[rows.clone()], &steps.values()[rows.clone()]);
+        let columns = person.iter().zip(mast).zip(start.iter().zip(steps));
+        Ok(columns.zip(&codes.values()[rows]).map(
+            |(((&person, &mast), (&start, &steps)), &code)| {
+                let segment =
+                    Segment { person, start, steps, mast, kind: SegmentKind::of(code & 3) };
+                Self { segment, is_thinned: code & 4 != 0, spells: (code >> 3).checked_sub(1) }
+            },
+        ))
     }
 }
 
 /// The hours of a local day in steps: the day of a clock change has 23 or 25 hours.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LocalDay {
-    /// The first step of each hour, and of the next day.
-    starts: [u16; 25],
+    /// The first hour whose start a change of the clocks moves.
+    moved_from: u8,
+    /// By how many steps it moves them.
+    moved_by: i16,
 }
 
 impl LocalDay {
@@ -242,31 +243,38 @@ impl LocalDay {
             let minutes = at.map_err(fault)?.duration_since(midnight).as_mins();
             *start = u16::try_from(minutes).unwrap_or_default() / STEP_MINUTES;
         }
-        Ok(Self { starts })
+        let moved = |hour: u8| {
+            starts[usize::from(hour)].wrapping_sub(u16::from(hour) * HOUR_STEPS).cast_signed()
+        };
+        let moved_from = (0..24).find(|hour| moved(*hour) != 0).unwrap_or(24);
+        Ok(Self { moved_from, moved_by: moved(24) })
     }
 
     /// Its length in steps.
     #[must_use]
     #[inline]
     pub const fn steps(&self) -> u16 {
-        self.starts[24]
+        (24 * HOUR_STEPS).saturating_add_signed(self.moved_by)
     }
 
     /// The local hour of a step; 23 from the last hour on.
     #[must_use]
     #[inline]
     pub fn hour(&self, step: u16) -> u8 {
-        if self.steps() == 24 * HOUR_STEPS {
+        if self.moved_by == 0 {
             return u8::try_from(step / HOUR_STEPS).map_or(23, |it| it.min(23));
         }
-        u8::try_from(self.starts[1..24].partition_point(|it| *it <= step)).unwrap_or_default()
+        (1..24).rfind(|hour| self.span(*hour..24).start <= step).unwrap_or_default()
     }
 
     /// The steps of some local hours.
     #[must_use]
     #[inline]
     pub fn span(&self, hours: Range<u8>) -> Range<u16> {
-        let start = |hour: u8| self.starts[usize::from(hour.min(24))];
+        let start = |hour: u8| {
+            let moved = if hour < self.moved_from { 0 } else { self.moved_by };
+            (u16::from(hour.min(24)) * HOUR_STEPS).saturating_add_signed(moved)
+        };
         start(hours.start)..start(hours.end)
     }
 

@@ -32,7 +32,7 @@ fn check_on(date: &str, events: &str, expected: &str) {
     let text =
         |it: Segment| format!("{:?} {}-{}@{}", it.kind, time(it.start), time(it.end()), it.mast);
     let found: Vec<String> =
-        Segmenter::default().segments(0, &all, &day(date), &line()).map(text).collect();
+        Segmenter::default().segments(0, &all, day(date), &line()).map(text).collect();
     assert_eq!(found.join(", "), expected, "{events}");
 }
 
@@ -136,7 +136,7 @@ fn a_hundred_thousand_events_make_at_most_one_segment_a_step() {
             is_coarse: false,
         };
         let events: Vec<Sighting> = (0..100_000).map(event).collect();
-        let found: Vec<Segment> = segmenter.segments(0, &events, &day, &network).collect();
+        let found: Vec<Segment> = segmenter.segments(0, &events, day, &network).collect();
         assert!((least..=most).contains(&found.len()), "{}", found.len());
         assert!(found.array_windows().all(|[one, next]| one.end() <= next.start));
         assert_eq!(found.last().unwrap().end(), 288);

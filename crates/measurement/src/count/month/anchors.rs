@@ -10,8 +10,8 @@ use std::ops::Range;
 
 use reference::Point;
 
-use super::clock::Clock;
-use super::places::{ECHO_M, Places};
+use super::clock::{Clock, HourCounts};
+use super::places::{ECHO_M, Places, are_within};
 use super::{Ground, Piece, Sighting, Spot, serves};
 use crate::count::person::Person;
 use vault::stay::HOUR_STEPS;
@@ -19,7 +19,7 @@ use vault::stay::HOUR_STEPS;
 const NIGHTS_MIN: usize = 10;
 const WORKING_DAYS_MIN: usize = 2;
 pub(super) const WORKING_HOURS: Range<u8> = 9..17;
-const AWAKE: Range<u8> = 7..20;
+pub(super) const AWAKE: Range<u8> = 7..20;
 
 /// A place that a person returns to.
 #[derive(Clone, Copy)]
@@ -67,21 +67,18 @@ pub struct Hours {
 impl Hours {
     fn add(&mut self, sighting: &Sighting, ground: &Ground, clock: &Clock) {
         let (day, length) = (ground.days[sighting.day], usize::from(HOUR_STEPS));
-        for at in self.next.max(sighting.start / length)..sighting.end.div_ceil(length) {
-            let hour = clock.hour(sighting.start.max(at * length));
-            self.next = at + 1;
-            if !AWAKE.contains(&hour) {
-                self.as_home += 16;
-                self.by_night += 1;
-                self.nights |= 1 << (day.number + u8::from(hour >= AWAKE.end));
-            } else if day.is_free {
-                self.as_home += 4;
-            } else {
-                self.as_home += 1;
-                self.at_work += u32::from(WORKING_HOURS.contains(&hour));
-                self.working_days |= u64::from(WORKING_HOURS.contains(&hour)) << day.number;
-            }
-        }
+        let first = self.next.max(sighting.start / length);
+        self.next = first.max(sighting.end.div_ceil(length));
+        let HourCounts { before_waking, working, after_waking, all } =
+            clock.hour_counts(first..self.next);
+        let (by_night, at_work) =
+            (before_waking + after_waking, if day.is_free { 0 } else { working });
+        self.as_home += 16 * by_night + (all - by_night) * if day.is_free { 4 } else { 1 };
+        self.by_night += by_night;
+        self.nights |=
+            (u64::from(before_waking > 0) | u64::from(after_waking > 0) << 1) << day.number;
+        self.at_work += at_work;
+        self.working_days |= u64::from(at_work > 0) << day.number;
     }
 }
 
@@ -165,7 +162,7 @@ impl Anchors {
         self.home
             .iter()
             .chain(&self.work)
-            .any(|anchor| ground.network.distance_m(anchor.mast, piece.mast) <= ECHO_M)
+            .any(|anchor| are_within(anchor.mast, piece.mast, ECHO_M, &ground.network))
     }
 
     /// Whether a piece is at the home.

@@ -3,6 +3,7 @@
 use std::ops::Range;
 
 use super::Day;
+use super::anchors::{AWAKE, WORKING_HOURS};
 use vault::stay::HOUR_STEPS;
 
 /// What a trip leaves or goes to; the first that is true counts.
@@ -22,6 +23,15 @@ const DEPARTURES: [[u32; 24]; 4] = [
     [4, 2, 1, 1, 1, 2, 4, 12, 25, 35, 55, 80, 90, 90, 90, 95, 95, 85, 70, 55, 50, 40, 25, 12],
 ];
 
+/// How many of some hours lie in each part of the day that tells a home or a workplace.
+#[derive(Clone, Copy, Default)]
+pub struct HourCounts {
+    pub before_waking: u32,
+    pub working: u32,
+    pub after_waking: u32,
+    pub all: u32,
+}
+
 /// Steps since the first loaded day began; days that are not loaded have none.
 pub struct Clock {
     /// The first step of each loaded day, and the step after the last.
@@ -32,6 +42,8 @@ pub struct Clock {
     hours: Vec<u8>,
     /// For each errand, the weight of all steps before each one.
     departures: [Vec<u32>; 4],
+    /// For each hour since the first step, those before it.
+    earlier_hours: Vec<HourCounts>,
 }
 
 impl Clock {
@@ -52,7 +64,31 @@ impl Clock {
             });
             std::iter::once(0).chain(sums).collect()
         });
-        Self { firsts, days: positions, hours, departures }
+        let earlier_hours = hours
+            .iter()
+            .step_by(HOUR_STEPS.into())
+            .scan(HourCounts::default(), |sums, hour| {
+                let before = *sums;
+                sums.before_waking += u32::from(*hour < AWAKE.start);
+                sums.working += u32::from(WORKING_HOURS.contains(hour));
+                sums.after_waking += u32::from(*hour >= AWAKE.end);
+                sums.all += 1;
+                Some(before)
+            })
+            .collect();
+        Self { firsts, days: positions, hours, departures, earlier_hours }
+    }
+
+    /// Those of some hours since the first step.
+    #[inline]
+    pub fn hour_counts(&self, hours: Range<usize>) -> HourCounts {
+        let (start, end) = (self.earlier_hours[hours.start], self.earlier_hours[hours.end]);
+        HourCounts {
+            before_waking: end.before_waking - start.before_waking,
+            working: end.working - start.working,
+            after_waking: end.after_waking - start.after_waking,
+            all: end.all - start.all,
+        }
     }
 
     /// The first step of the loaded day at a position.

@@ -70,9 +70,10 @@ fn spacings_m(network: &Network) -> Vec<f64> {
     spacings.collect()
 }
 
-fn are_within(one: u32, other: u32, metres: f64, network: &Network) -> bool {
+#[inline]
+pub(super) fn are_within(one: u32, other: u32, metres: f64, network: &Network) -> bool {
     let points = network.point(one).zip(network.point(other));
-    points.is_some_and(|(one, other)| one.distance_over(other, metres).is_none())
+    points.is_some_and(|(one, other)| one.is_within(other, metres))
 }
 
 fn index(number: u32) -> usize {
@@ -87,8 +88,6 @@ pub struct Places {
     order: Vec<usize>,
     /// By the number of a mast, one more than its position among the sites; zero for all other masts.
     positions: Vec<u32>,
-    /// The masts that are two away from each mast, and where those of each begin.
-    around: (Vec<u32>, Vec<usize>),
     /// By the number of a mast.
     spacings_m: Vec<f64>,
     /// The districts that any mast serves. A sensitive place may have shut the others.
@@ -99,21 +98,11 @@ impl Places {
     pub fn new(ground: &Ground) -> Self {
         let network = &ground.network;
         let served = network.masts().iter().flat_map(reference::Mast::sectors);
-        let near = |mast: &u32| network.mast(*mast).into_iter().flat_map(|it| &it.near);
-        let (mut around, mut own) = ((Vec::new(), vec![0]), Vec::<u32>::new());
-        for mast in network.masts() {
-            own.extend(mast.near.iter().flat_map(near));
-            own.sort_unstable();
-            own.dedup();
-            around.0.append(&mut own);
-            around.1.push(around.0.len());
-        }
         let positions = vec![0; network.masts().len()];
         Self {
             sites: Vec::new(),
             order: Vec::new(),
             positions,
-            around,
             spacings_m: spacings_m(network),
             open_districts: served
                 .filter_map(|(sector, _)| ground.district(ground.spot(sector)))
@@ -190,13 +179,9 @@ impl Places {
             for &at in &self.order[rank + 1..] {
                 let other = self.sites[at];
                 let is_neighbour = || {
-                    network.are_near(mast, other.mast)
-                        && are_within(
-                            mast,
-                            other.mast,
-                            NEIGHBOUR_SPACINGS * self.spacing_m(mast, other.mast),
-                            network,
-                        )
+                    let reach_m = NEIGHBOUR_SPACINGS * self.spacing_m(mast, other.mast);
+                    are_within(mast, other.mast, reach_m, network)
+                        && network.are_near(mast, other.mast)
                         && !other.keeps_other_hours(&self.sites[own])
                 };
                 if other.leader.is_none()
@@ -212,21 +197,19 @@ impl Places {
     }
 
     fn join_echoes(&mut self, network: &Network) {
-        let (around, firsts) = &self.around;
+        let neighbours = |mast: u32| network.mast(mast).map_or(&[][..], |it| &it.near);
         for &at in self.order.iter().skip(1) {
             let own = self.sites[at];
             if own.leader != Some(at) || 4 * own.stays >= own.segments {
                 continue;
             }
-            let around = &around[firsts[index(own.mast)]..firsts[index(own.mast) + 1]];
             let reaches = |mast: u32| {
-                let spacings = if around.contains(&mast) { NEIGHBOUR_SPACINGS + 1.0 } else { 0.0 };
-                are_within(
-                    own.mast,
-                    mast,
-                    ECHO_M.max(spacings * self.spacing_m(own.mast, mast)),
-                    network,
-                )
+                let reach_m = (NEIGHBOUR_SPACINGS + 1.0) * self.spacing_m(own.mast, mast);
+                are_within(own.mast, mast, ECHO_M, network)
+                    || are_within(own.mast, mast, reach_m, network)
+                        && neighbours(own.mast)
+                            .iter()
+                            .any(|between| neighbours(*between).contains(&mast))
             };
             let greater = self.order[..own.rank].iter().copied().find(|&place| {
                 let greater = &self.sites[place];

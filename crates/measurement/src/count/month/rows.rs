@@ -7,7 +7,7 @@ use publication::dimension::{Dimension as D, Role};
 use reference::Point;
 
 use super::anchors::Anchors;
-use super::{Day, Ground, Piece};
+use super::{Day, Ground, Piece, Spot};
 use crate::count::derived_row::{
     DerivedRow, HOME_WORK, NO_HOUR, NO_SECTOR, PASSER, RESIDENT, VISITOR, WORKER,
 };
@@ -46,6 +46,23 @@ pub struct Habit {
     days: u32,
 }
 
+impl Habit {
+    /// The habit of the district of a piece; none without a stay there.
+    pub(super) fn at(habits: &[Self], piece: &Piece) -> Option<Self> {
+        let at = habits.binary_search_by_key(&piece.sector.district, |it| it.district);
+        habits.get(at.ok()?).copied()
+    }
+
+    /// The row of a visit to its district.
+    #[inline]
+    fn row(self, visit: &Piece) -> DerivedRow {
+        row_of_time(visit)
+            .with(D::Segment, self.segment)
+            .banded(D::VisitFrequency, self.days.count_ones())
+            .with(D::HomeDistance, self.ring)
+    }
+}
+
 /// What is known of one person's month.
 pub struct Life<'month> {
     /// Ascending in time.
@@ -57,41 +74,53 @@ pub struct Life<'month> {
 }
 
 impl Life<'_> {
-    /// Gives `each` the time and the row of each visit to a district, and of each pass through one in which the person never stays.
+    /// Gives `each` the row of each visit to a district, and of each pass through one in which the person never stays.
     pub(super) fn stays(
         &self,
         habits: &[Habit],
         middles: &[Point],
-        mut each: impl FnMut(&Piece, DerivedRow),
+        mut each: impl FnMut(DerivedRow),
     ) {
+        for visit in Self::visits(self.all_stays()) {
+            Habit::at(habits, &visit).inspect(|habit| each(habit.row(&visit)));
+        }
+        let address = LazyCell::new(|| self.address());
+        let passes = self.pieces.iter().filter(|it| {
+            it.kind == SegmentKind::Move
+                && Habit::at(habits, it).is_none()
+                && self.segment(it) == VISITOR
+        });
+        for pass in Self::visits(passes) {
+            let district = pass.sector.district;
+            let ring = ring_of(*address, middles.get(usize::from(district)));
+            each(Habit { district, segment: PASSER, ring, days: 0 }.row(&pass));
+        }
+    }
+
+    /// Joins the pieces that follow each other closely within one district and day.
+    fn visits<'own>(pieces: impl Iterator<Item = &'own Piece>) -> impl Iterator<Item = Piece> {
         let continues = |visit: &Piece, next: &Piece| {
             next.day.number == visit.day.number
-                && self.district(next) == self.district(visit)
+                && next.sector.district == visit.sector.district
                 && next.start.saturating_sub(visit.end) <= VISIT_GAP_STEPS_MAX
         };
-        let habit = |it: &Piece| self.habit(habits, it);
-        let address = LazyCell::new(|| self.address());
-        let ring = |it: &Piece| ring_of(*address, middles.get(usize::from(self.district(it))));
-        let passes = self.pieces.iter().filter(|it| {
-            it.kind == SegmentKind::Move && habit(it).is_none() && self.segment(it) == VISITOR
-        });
-        let mut append = |pieces: &mut dyn Iterator<Item = &Piece>| {
-            let mut pieces = pieces.peekable();
-            while let Some(mut visit) = pieces.next().copied() {
-                while let Some(next) = pieces.next_if(|it| continues(&visit, it)) {
-                    visit.end = next.end;
-                }
-                let habit = habit(&visit);
-                let ring = habit.map_or_else(|| ring(&visit), |it| it.ring);
-                let row = row_of_time(&visit)
-                    .with(D::Segment, habit.map_or(PASSER, |it| it.segment))
-                    .banded(D::VisitFrequency, habit.map_or(0, |it| it.days.count_ones()))
-                    .with(D::HomeDistance, ring);
-                each(&visit, row);
+        let mut pieces = pieces.peekable();
+        std::iter::from_fn(move || {
+            let mut visit = *pieces.next()?;
+            while let Some(next) = pieces.next_if(|it| continues(&visit, it)) {
+                visit.end = next.end;
             }
-        };
-        append(&mut self.all_stays());
-        append(&mut passes.into_iter());
+            Some(visit)
+        })
+    }
+
+    /// Appends the rows of footfall in districts.
+    pub(super) fn footfall(&self, habits: &[Habit], rows: &mut Vec<u64>) {
+        for visit in Self::visits(self.all_stays()) {
+            if let Some(habit) = Habit::at(habits, &visit).filter(|it| it.segment != RESIDENT) {
+                self.append_footfall(&visit, habit.row(&visit), rows);
+            }
+        }
     }
 
     /// Appends the rows of footfall for a time in one place: one for each full hour in it, or else one without an hour.
@@ -115,18 +144,12 @@ impl Life<'_> {
         }
     }
 
-    /// The habit of the district of a piece; none without a stay there.
-    pub(super) fn habit(&self, habits: &[Habit], piece: &Piece) -> Option<Habit> {
-        let at = habits.binary_search_by_key(&self.district(piece), |it| it.district);
-        habits.get(at.ok()?).copied()
-    }
-
     /// Replaces `habits` by that of each district with a stay, ascending; districts have these `middles`.
     pub(super) fn find_habits(&self, middles: &[Point], habits: &mut Vec<Habit>) {
         habits.clear();
         let address = self.address();
         for stay in self.all_stays() {
-            let (district, segment) = (self.district(stay), self.segment(stay));
+            let (district, segment) = (stay.sector.district, self.segment(stay));
             let days = 1 << stay.day.number;
             if let Some(known) = habits.iter_mut().find(|it| it.district == district) {
                 // Resident before worker before visitor.
@@ -268,10 +291,6 @@ impl Life<'_> {
         Some(row.with(D::HomeAgreement, self.anchors.agreement(self.ground)))
     }
 
-    fn district(&self, piece: &Piece) -> u16 {
-        self.ground.district(piece.sector).unwrap_or(u16::MAX)
-    }
-
     fn all_stays(&self) -> impl Iterator<Item = &Piece> {
         self.pieces.iter().filter(|it| it.is_stay())
     }
@@ -279,7 +298,7 @@ impl Life<'_> {
     /// What the district of a piece is to the person; a stay at the home or workplace counts as such in any district.
     fn segment(&self, piece: &Piece) -> u8 {
         let (anchors, ground) = (&self.anchors, self.ground);
-        let is_in = |sector| ground.district(sector) == ground.district(piece.sector);
+        let is_in = |sector: Spot| sector.district == piece.sector.district;
         if is_in(anchors.home_sector()) || anchors.is_home(piece, ground) {
             RESIDENT
         } else if anchors.work.is_some_and(|it| is_in(it.sector)) || anchors.is_work(piece, ground)

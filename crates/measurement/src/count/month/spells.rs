@@ -5,7 +5,7 @@ use vault::stay::{HOUR_STEPS, SPELL_HOURS, SPELLS_MAX, StayRow};
 
 /// The spells of a day. Days of format 5 and before lack their number, so it is estimated from the segments: each opens
 /// one, and so does every so many minutes within it, which are fewer if segments cover more of the day.
-pub(super) fn of_day<'day>(day: &Day, rows: impl Iterator<Item = &'day StayRow> + Clone) -> f64 {
+pub(super) fn of_day<'day>(day: Day, rows: impl Iterator<Item = &'day StayRow> + Clone) -> f64 {
     if let Some(stored) = rows.clone().find_map(|it| it.spells) {
         return stored.into();
     }

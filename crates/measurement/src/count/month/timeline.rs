@@ -105,7 +105,7 @@ impl Timeline {
         self.sightings.clear();
         for (at, (day, rows)) in ground.days.iter().zip(days).enumerate() {
             let rows = rows.iter().filter(|it| it.is_thinned == is_thinned);
-            seen.spells += spells::of_day(day, rows.clone());
+            seen.spells += spells::of_day(*day, rows.clone());
             // At a mast that a later list of sensitive places shut, the phone was silent.
             let is_open = |mast| ground.network.mast(mast).is_some_and(|it| !it.shares.is_empty());
             let mut free = 0;

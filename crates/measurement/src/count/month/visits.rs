@@ -95,9 +95,7 @@ impl Inference<'_> {
     pub fn fill(&self, days: &Range<usize>, visits: &mut [Visit]) {
         for at in 1..visits.len() {
             let (from, to) = (visits[at - 1], visits[at]);
-            let travel = self.travel(from.place, to.place);
-            let way =
-                (1..=to.start - from.end).take_while(|it| minutes(*it) - 2.5 <= travel).count();
+            let way = self.way(from.place, to.place).steps.min(to.start - from.end);
             let errand = match (from.place, to.place) {
                 (_, to @ Some(_)) if to == self.work() => Errand::ToWork,
                 (from @ Some(_), _) if from == self.work() => Errand::FromWork,

@@ -4,6 +4,9 @@
 use std::cell::Cell;
 
 use reference::Network;
+use vault::stay::STEP_MINUTES;
+
+use crate::count::weighting::whole;
 
 /// 1,024 ways: more than one person goes in a month, and they fit the nearest cache.
 const BITS: u32 = 10;
@@ -14,12 +17,16 @@ pub struct Way {
     pub metres: f64,
     /// The minutes of a trip: 13 for 2 km, 26 for 10 km and 65 for 50 km.
     pub minutes: f64,
+    /// The same in the nearest number of steps.
+    pub steps: usize,
 }
 
 impl Way {
     pub fn of(metres: f64) -> Self {
         let kilometres = metres / 1e3;
-        Self { metres, minutes: 5.0 + 5.0 * kilometres.sqrt() + kilometres / 2.0 }
+        let minutes = 5.0 + 5.0 * kilometres.sqrt() + kilometres / 2.0;
+        let steps = whole(minutes / f64::from(STEP_MINUTES)).try_into().unwrap_or_default();
+        Self { metres, minutes, steps }
     }
 }
 
@@ -35,11 +42,13 @@ impl Default for Ways {
 impl Ways {
     #[inline]
     pub fn between(&self, from: u32, to: u32, network: &Network) -> Way {
-        let masts = u64::from(from) << 32 | u64::from(to);
+        let masts = u64::from(from.min(to)) << 32 | u64::from(from.max(to));
         let slot = masts.wrapping_mul(0x9E37_79B9_7F4A_7C15) >> (64 - BITS);
         let slot = &self.0[usize::try_from(slot).unwrap_or_default()];
-        let known = slot.get().filter(|it| it.0 == masts);
-        let way = known.map_or_else(|| Way::of(network.distance_m(from, to)), |it| it.1);
+        if let Some((_, way)) = slot.get().filter(|(known, _)| *known == masts) {
+            return way;
+        }
+        let way = Way::of(network.distance_m(from, to));
         slot.set(Some((masts, way)));
         way
     }
