@@ -109,8 +109,8 @@ fn a_retail_park_is_counted_among_more_hexagons_than_sixteen_bits_number() {
         .find(|it| metres(*it, CENTRE) < 45_000.0)
         .unwrap();
     let atlas = reference::Atlas::new(&land);
-    // Everybody lives in one hexagon, too far away for the park to pass for the home; the crowd thins out around it.
-    let home = beside(centre, 4_400.0, 0.0);
+    // Everybody lives in one hexagon outside the park; the crowd thins out around it.
+    let home = beside(centre, 1_500.0, 0.0);
     let crowd = grid(centre, 60, 20.0).into_iter().filter(|it| metres(*it, centre) < 500.0);
     let people: Vec<_> = crowd.chain(grid(centre, 80, 25.0)).map(|it| [home, it]).collect();
     let hexagon = |it: (f64, f64)| &land.sectors[atlas.position(it.0, it.1).unwrap()].code;

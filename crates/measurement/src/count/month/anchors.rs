@@ -122,8 +122,10 @@ impl Anchors {
         });
         let home = home.and_then(anchor).map(|it| {
             // The nearest mast serves a real phone only one time in five, so a tile often misses a small zone.
+            // Without a night there, a place nearby may as well be a shop.
             let ends = ground
                 .sector(address)
+                .filter(|_| hours[it.place].nights != 0)
                 .filter(|own| places.open_districts.contains(&own.district))
                 .map(|own| Point::new(own.lat, own.lon))
                 .zip(network.point(it.mast));
