@@ -158,7 +158,7 @@ Beyond the [rules for questions](questions.md), these statements are refused:
 | in a query on `subscriber`, `visit` or `presence`: `ORDER BY … USING`, `BETWEEN SYMMETRIC`, `U&'…'`, `ONLY`, `()` or a position in grouping sets, a column alias list on the view, `pg_catalog.count`, casts and calculations in conditions and aggregates | 42601, 42803, 42883, 42501 or 0A000, depending on the construct | the basic syntax, with literals of the column's own type and no casts |
 | in `protected`, a common table expression named `subscriber`, `visit` or `presence` | 0A000 | another name |
 | over HTTP: infinite dates, dates before year 1, multidimensional arrays, and arrays with non-default lower bounds | | a cast to `text` |
-| over Flight SQL or HTTP: a statement that returns no result set, because each statement runs in its own session | | the PostgreSQL protocol |
+| over Flight SQL or HTTP: a statement that returns no result set, because each statement runs in a clean session | | the PostgreSQL protocol |
 | over Flight SQL: an empty array parameter without a type | | a typed array |
 
 The views of people do not behave like tables: a hidden group has no row, so a count that matches no one returns no row instead of 0. A statement that only asks

@@ -41,6 +41,7 @@ pub use self::ticks::pace;
 use crate::catalog::{FRESH, INTERVALS, RANGES, SETTINGS, Shown, Surroundings, WEIGHTED, WITHIN};
 use crate::limits::{Limits, Reading};
 use crate::metrics::Metrics;
+use crate::postgres::client::IdleSessions;
 use crate::postmasters::{self, Postmaster, Postmasters, Programs, Readable};
 use crate::route::is_of_catalog;
 use crate::workers::{Launch, Look, Said, Task, Workers};
@@ -71,6 +72,7 @@ pub struct Service {
     pub limits: Limits,
     cache: SnapshotCache,
     recent: RecentStatements,
+    pub(crate) idle_sessions: IdleSessions,
     levels: OnceLock<reference::Levels>,
     ready: tokio::sync::Mutex<Option<Instant>>,
     /// Takes objections, once the program has provided it.
@@ -80,7 +82,7 @@ pub struct Service {
 }
 
 /// The caller, the database and the purpose.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 #[expect(clippy::struct_excessive_bools, reason = "settings that do not depend on each other")]
 pub struct Asker {
     /// Who is logged in.
@@ -196,6 +198,7 @@ impl Service {
             limits: Limits::default(),
             cache: SnapshotCache::default(),
             recent: RecentStatements::default(),
+            idle_sessions: IdleSessions::default(),
             ready: tokio::sync::Mutex::default(),
             desk: OnceLock::new(),
             levels: OnceLock::new(),
@@ -212,6 +215,7 @@ impl Service {
                 std::thread::sleep(RULES);
                 // `/readyz` reports an audit log that cannot be written.
                 drop(service.accounts.trail().look());
+                service.idle_sessions.sweep();
             }
         });
         Ok(service)

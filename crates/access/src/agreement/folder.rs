@@ -1,8 +1,10 @@
 //! The folder `DIR/agreements`: finds and reads the agreement of a partner.
 
+use std::collections::BTreeMap;
 use std::fs;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
+use std::sync::{Mutex, PoisonError};
 
 use error::Code;
 use jiff::civil::Date;
@@ -136,8 +138,16 @@ impl Agreements {
     }
 
     fn read_alone(&self, partner: &Name) -> Result<Agreement> {
+        /// The last text of each partner, and what it says. The file is read each time, so a change holds at once.
+        static PARSED: Mutex<BTreeMap<Name, (String, Agreement)>> = Mutex::new(BTreeMap::new());
         let (path, text) = self.text(partner)?;
-        file::parse(partner, &text).map_err(|cause| cause.at(path.display()))
+        let mut parsed = PARSED.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some((_, agreement)) = parsed.get(partner).filter(|(known, _)| *known == text) {
+            return Ok(agreement.clone());
+        }
+        let agreement = file::parse(partner, &text).map_err(|cause| cause.at(path.display()))?;
+        parsed.insert(partner.clone(), (text, agreement.clone()));
+        Ok(agreement)
     }
 
     fn text(&self, partner: &Name) -> Result<(PathBuf, String)> {

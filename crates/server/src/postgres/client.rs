@@ -1,8 +1,10 @@
-//! This server as a client of a user's PostgreSQL. A statement from Flight SQL or HTTP is answered there, in its own
+//! This server as a client of a user's PostgreSQL. A statement from Flight SQL or HTTP is answered there, in a clean
 //! session, by the same path as one from the PostgreSQL protocol, so it has the same answer. docs/design/sql.md.
 //!
 //! (1) The statement is parsed first: one that returns no rows is refused before any question is asked. (2) Rows arrive
 //! as text and are converted to Arrow types. Source: PostgreSQL 16, 55.2.3.
+
+mod session;
 
 use std::io;
 use std::sync::Arc;
@@ -12,37 +14,21 @@ use arrow::array::{
 };
 use arrow::datatypes::{DataType, Field, FieldRef, Schema, SchemaRef, TimeUnit};
 use arrow::error::ArrowError;
-use bytes::{Bytes, BytesMut};
 use error::{Code, Error, Result};
-use pgwire::api::{ConnectionManager, Type};
+use pgwire::api::Type;
 use pgwire::error::{ErrorInfo, PgWireError};
-use pgwire::messages::startup::SecretKey;
-use pgwire::tokio::server::MaybeTls;
-use postgres_protocol::IsNull;
-use postgres_protocol::message::backend::{DataRowBody, Message, RowDescriptionBody};
-use postgres_protocol::message::frontend;
+use postgres_protocol::message::backend::{DataRowBody, RowDescriptionBody};
 use query::{Database, elements, headed, split};
-use tokio::io::AsyncWriteExt;
-use tokio::net::UnixStream;
-use tokio::sync::watch;
 use tokio_postgres::fallible_iterator::FallibleIterator;
 use tokio_postgres::types::Kind;
 
-use super::connection::{CROWDED, found};
-use super::messages::{Messages, said};
-use super::questions::Questions;
-use super::relay::{Relay, opening};
-use super::session;
-use super::wrong::{INSUFFICIENT_RESOURCES, QUERY_CANCELED};
-use crate::catalog::{FRESH, INTERVALS, RANGES, WEIGHTED, WITHIN};
+pub use self::session::IdleSessions;
+use self::session::Prepared;
+use super::connection::CROWDED;
 use crate::numeric::{exactly, marked};
-use crate::postmasters::role;
 use crate::route::is_of_people;
 use crate::service::rows::Answer;
-use crate::service::{Asker, Service, Told};
-
-/// The number of rows in one batch.
-const PART: usize = 8_192;
+use crate::service::{Asker, Service};
 
 /// Why a statement is not answered.
 #[derive(Debug)]
@@ -87,13 +73,16 @@ pub async fn described(
     asker: &Asker,
     sql: &str,
 ) -> Result<(SchemaRef, Vec<Option<DataType>>), Wrong> {
-    let session =
-        if is_answered_there(asker, sql) { Session::begin(service, asker).await? } else { None };
-    let Some(mut session) = session else {
-        return Ok(service.described(asker, asker, sql.to_owned()).await?);
-    };
-    let (columns, parameters) = session.prepare(sql).await?;
-    Ok((columns, parameters.into_iter().map(|it| Some(kind(it))).collect()))
+    if is_answered_there(asker, sql) {
+        let _turn = service.limits.session(asker.user.name.as_str()).await;
+        if let Some(Prepared { session, columns, parameters }) =
+            Prepared::of(service, asker, sql).await?
+        {
+            service.idle_sessions.keep(session);
+            return Ok((columns, parameters.into_iter().map(|it| Some(kind(it))).collect()));
+        }
+    }
+    Ok(service.described(asker, asker, sql.to_owned()).await?)
 }
 
 /// The rows of a statement, from the caller's PostgreSQL if one is available.
@@ -107,17 +96,18 @@ pub async fn read(service: &'static Service, asker: &Asker, sql: String) -> Resu
         return Ok(service.read(asker, asker, sql).await.inspect(count)?);
     }
     let reader = service.reader(asker);
-    let Some(mut session) = Session::begin(service, asker).await? else {
+    let turn = service.limits.session(asker.user.name.as_str()).await;
+    let Some(prepared) = Prepared::of(service, asker, &sql).await? else {
+        drop(turn);
         let mut answer = service.read(asker, asker, sql).await.inspect(count)?;
         answer.notices.push(CROWDED.to_owned());
         return Ok(answer);
     };
-    let (schema, parameters) = session.prepare(&sql).await?;
-    if !parameters.is_empty() {
+    if !prepared.parameters.is_empty() {
         let wrong = Error::input(Code::I68, "a parameter has no value");
         return Err(wrong.remedy("bind a value to each parameter").into());
     }
-    let told = session.rows(schema, service, asker.user.name.as_str()).await?;
+    let told = prepared.rows(service, asker.user.name.as_str()).await?;
     Ok(Answer::new(told, reader))
 }
 
@@ -126,158 +116,6 @@ pub async fn read(service: &'static Service, asker: &Asker, sql: String) -> Resu
 fn is_answered_there(asker: &Asker, sql: &str) -> bool {
     let is_one = split::statements(sql).is_ok_and(|it| it.len() == 1);
     is_one && (asker.database == Database::Protected || !is_of_people(sql))
-}
-
-/// An open session, which ends when this value is dropped.
-struct Session {
-    messages: Messages<UnixStream>,
-    /// The notices that came with the answer.
-    notices: Vec<String>,
-    /// Why a statement was cancelled, if it exceeded a limit.
-    spent: Option<ErrorInfo>,
-    /// The error of the current series of messages.
-    failed: Option<Wrong>,
-}
-
-impl Session {
-    /// Opens a session as the caller; `None` if no PostgreSQL is available.
-    async fn begin(service: &'static Service, asker: &Asker) -> Result<Option<Self>, Wrong> {
-        let Some(postmasters) = &service.postmasters else { return Ok(None) };
-        let turn = service.limits.session(asker.user.name.as_str()).await;
-        let asker = service.still(asker)?;
-        let Some(kept) = found(service, postmasters, &asker).await? else { return Ok(None) };
-        let ended = || Error::fault(Code::F18, "the PostgreSQL instance of this user has ended");
-        let socket = kept.get().ok_or_else(ended)?.socket();
-        let (user, within) = (role(asker.user.name.as_str()), asker.within);
-        let within = within.map(|it| it.to_string()).unwrap_or_default();
-        let is_on = |it: bool| if it { "on" } else { "off" };
-        // The parser here relies on these output formats, whatever is set for the user.
-        let given = [
-            ("user", user.as_str()),
-            ("database", asker.database.name()),
-            ("client_encoding", "UTF8"),
-            ("datestyle", "ISO"),
-            ("timezone", "UTC"),
-            ("extra_float_digits", "1"),
-            ("quorate.purpose", asker.purpose.as_str()),
-            (FRESH, is_on(asker.fresh)),
-            (INTERVALS, is_on(asker.intervals)),
-            (RANGES, is_on(asker.ranges)),
-            (WEIGHTED, is_on(asker.weighted)),
-            (WITHIN, within.as_str()),
-        ];
-        let begun = opening::begin(&socket, given.into_iter()).await?;
-        let questions = match asker.database {
-            Database::Protected => Some(Questions::new(service, session::Session::new(&asker)?)),
-            Database::Released => None,
-        };
-        let (own, other) = UnixStream::pair()?;
-        tokio::spawn(async move {
-            // The session ends when its client leaves: nobody else cancels its statements, and it is over before the
-            // server stops.
-            let (cancels, _registered) =
-                Arc::new(ConnectionManager::new()).register(0, SecretKey::default());
-            let (_stop, stopping) = watch::channel(false);
-            let (who, at) = ((service, asker, questions), (Arc::clone(&kept), begun));
-            let client = (MaybeTls::Unix(other), BytesMut::new());
-            Relay::run(who, at, client, &cancels, (stopping, std::future::pending())).await;
-            if let Some(postmaster) = kept.get() {
-                postmaster.touch();
-            }
-            drop(turn);
-        });
-        let messages = Messages::new(own, BytesMut::new());
-        Ok(Some(Self { messages, notices: Vec::new(), spent: None, failed: None }))
-    }
-
-    /// The next message of a series; none at its end.
-    async fn next(&mut self) -> Result<Option<Message>, Wrong> {
-        loop {
-            let Some(message) = self.messages.whole().await? else {
-                let ended = io::Error::from(io::ErrorKind::UnexpectedEof);
-                return Err(self.failed.take().unwrap_or_else(|| ended.into()));
-            };
-            match Message::parse(&mut BytesMut::from(&message[..]))? {
-                Some(Message::ReadyForQuery(_)) => return self.failed.take().map_or(Ok(None), Err),
-                Some(Message::ErrorResponse(_)) => self.fails(&message),
-                Some(Message::NoticeResponse(_)) => {
-                    let notice = said(&message);
-                    if notice.code == INSUFFICIENT_RESOURCES {
-                        self.spent = Some(notice);
-                    } else {
-                        self.notices.push(notice.message);
-                    }
-                }
-                message => return Ok(message),
-            }
-        }
-    }
-
-    fn fails(&mut self, message: &Bytes) {
-        let cause = said(message);
-        let spent = self.spent.take().filter(|_| cause.code == QUERY_CANCELED);
-        self.failed = Some(Wrong::Said(Box::new(spent.unwrap_or(cause))));
-    }
-
-    /// Prepares a statement without executing it; returns its columns and parameter types.
-    async fn prepare(&mut self, sql: &str) -> Result<(SchemaRef, Vec<u32>), Wrong> {
-        let mut text = BytesMut::new();
-        frontend::parse("", sql, [], &mut text)?;
-        frontend::describe(b'S', "", &mut text)?;
-        frontend::sync(&mut text);
-        self.messages.from.write_all(&text).await?;
-        let (mut columns, mut parameters) = (None, Vec::new());
-        while let Some(message) = self.next().await? {
-            match message {
-                Message::ParameterDescription(it) => parameters = it.parameters().collect()?,
-                Message::RowDescription(it) => columns = Some(schema(&it)?),
-                _ => {}
-            }
-        }
-        let columns = columns.ok_or_else(|| {
-            Error::policy(
-                Code::Q01,
-                "this statement returns no rows, and its effects would not be kept",
-            )
-            .allowed("SELECT, WITH, VALUES, TABLE, SHOW, EXPLAIN")
-            .remedy("to create your own tables, connect with the PostgreSQL protocol")
-        })?;
-        Ok((columns, parameters))
-    }
-
-    /// The rows of the statement that was prepared last.
-    async fn rows(
-        &mut self,
-        schema: SchemaRef,
-        service: &'static Service,
-        user: &str,
-    ) -> Result<Told, Wrong> {
-        let mut text = BytesMut::new();
-        let none = |(), _: &mut BytesMut| Ok(IsNull::Yes);
-        let bound = frontend::bind("", "", [], [], none, [], &mut text);
-        bound.map_err(|_| io::Error::from(io::ErrorKind::InvalidInput))?;
-        frontend::execute("", 0, &mut text)?;
-        frontend::sync(&mut text);
-        self.messages.from.write_all(&text).await?;
-        let (mut rows, mut held) = service.limits.hold(user, Vec::new())?;
-        let mut part = Part::new(&schema);
-        loop {
-            let message = self.next().await?;
-            if let Some(Message::DataRow(row)) = &message {
-                part.push(row)?;
-            }
-            if part.count == PART || message.is_none() && part.count > 0 {
-                let batch = std::mem::replace(&mut part, Part::new(&schema)).batch(&schema)?;
-                let (more, memory) = service.limits.hold(user, vec![batch])?;
-                rows.extend(more);
-                held.join(memory);
-            }
-            if message.is_none() {
-                let notices = std::mem::take(&mut self.notices);
-                return Ok(Told { schema, rows, notices, charged: false, held });
-            }
-        }
-    }
 }
 
 /// Rows as texts, column by column.

@@ -26,13 +26,17 @@ impl Relay {
     ) -> io::Result<()> {
         let last = loop {
             while let Some((kind, length)) = database.known() {
-                self.spoke(kind);
+                // Pools of connections send this between statements, and nobody is billed for it.
+                let is_reset = database.is_next(b"C\0\0\0\x10DISCARD ALL\0");
+                if !is_reset {
+                    self.spoke(kind);
+                }
                 if let Some(own) = self.is_own(kind) {
                     let Some(said) = database.whole().await? else { break };
                     self.hears_own(own, &said);
                     continue;
                 }
-                if kind == b'C' {
+                if kind == b'C' && !is_reset {
                     self.service.count_use(&self.asker.user, access::UseKind::Statement);
                 }
                 let notices = std::mem::take(&mut self.asked().notices);
