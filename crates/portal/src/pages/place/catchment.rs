@@ -1,6 +1,7 @@
 //! Where 70 % of a place's visitors live, and how far the catchments of several places overlap.
 
 use std::collections::BTreeSet;
+use std::rc::Rc;
 
 use error::Result;
 use publication::dimension::Dimension;
@@ -8,6 +9,7 @@ use publication::{OTHER, Ratio};
 use reference::{Level, OwnZone};
 use serde_json::json;
 
+use super::footfall::{DIFFERENT, FOOTFALL};
 use crate::brief::{Cut, Form, Panel, Question, Series, Shelf, Subject, hidden};
 use crate::cells::{Cell, Partition, PoolMembers};
 use crate::map::Map;
@@ -18,15 +20,26 @@ const PRIMARY: f64 = 0.7;
 /// A partner with some places only does not see the other homes, which still belong to the whole.
 const UNLISTED: &str = "unlisted";
 
+/// The homes that send most visitors are near, and their brief visits are missed most often. So a home weighs a power of its
+/// visitors for each district: this number times the share of all visitors who were not seen. If half were not, a home with 1,600
+/// weighs 16^0.125 = 1.4 times as much as one with 100. Measurements: docs/place-accuracy.md.
+const TILT_BY_UNSEEN: f64 = 0.25;
+
+/// A range allows for no such weights, and for so many times their power.
+const TILTS_POSSIBLE: [f64; 2] = [0.0, 2.5];
+
 /// The homes of one place's visitors.
+#[derive(Clone)]
 struct Catchment {
     /// Places and pools, those with most visitors for each place first.
     homes: Vec<Cell>,
-    pools: PoolMembers,
+    pools: Rc<PoolMembers>,
     /// All visitors, also those of hidden homes.
     total: Option<Cell>,
     /// Whether its residents cannot be told apart, as in an own zone or where they lie in a pool.
     has_residents: bool,
+    /// The power by which homes are weighted.
+    tilt: f64,
 }
 
 /// The map of the first subject, and what the others share with it.
@@ -36,15 +49,17 @@ pub fn panels(
     zone: Option<&OwnZone>,
 ) -> Result<Vec<Panel>> {
     let Some((cut, own)) = read(shelf, &subjects[0])? else { return Ok(Vec::new()) };
-    let (Some(whole), core) = (own.partition(), own.core()) else { return Ok(Vec::new()) };
-    let Some(reached) = whole.share(|it| core.contains(it)) else { return Ok(Vec::new()) };
-    let mut shares = whole.percentages();
-    shares.retain(|it| it.value.is_some());
+    let core = own.core();
+    let in_core = |home: &Cell| core.iter().any(|it| it.code == home.code);
+    let Some(reached) = own.share(|homes| homes.partition()?.share(in_core)) else {
+        return Ok(Vec::new());
+    };
+    let shares = own.percentages();
     let level = cut.by.and_then(Dimension::level).unwrap_or(Level::District);
     let inside: BTreeSet<&str> = core.iter().flat_map(|it| own.members(it)).collect();
 
     let shaded = &shares[..core.len()];
-    let mut pools = own.pools.clone();
+    let mut pools = PoolMembers::clone(&own.pools);
     pools.retain(|pool, _| core.iter().any(|it| it.code == *pool));
     let (map, field) = if level == Level::Lad {
         (Map::of(level, shaded, shaded.iter().filter_map(|it| it.value).collect()), "lad")
@@ -83,8 +98,8 @@ pub fn panels(
     for subject in &subjects[1..] {
         if let Some((_, other)) = read(shelf, subject)?.filter(|(it, _)| it.by == cut.by) {
             // A site draws on its own residents too.
-            let share = other
-                .share_living_in(|code| inside.contains(code) || code == subjects[0].label.code);
+            let is_inside = |code: &str| inside.contains(code) || code == subjects[0].label.code;
+            let share = other.share(|homes| homes.share_living_in(is_inside));
             series.cells.push(Cell::percentage(&subject.label.code, share));
             overlap.rows.push(crate::brief::Label { key: "place", ..subject.label.clone() });
         }
@@ -115,7 +130,20 @@ fn read<'page>(
     if total.as_ref().is_some_and(|it| it.value.is_some()) || !is_complete {
         homes.push(hidden(UNLISTED));
     }
-    Ok(Some((cut, Catchment::new(code, homes, pools, total))))
+    let mut catchment = Catchment::new(code, homes, pools, total);
+    let visitors = |question| shelf.cut(question, subject).map(|cut| cut?.cells.pop()?.value);
+    let seen = visitors(&Question { measures: &["people"], ..FOOTFALL })?;
+    if let Some((seen, all)) = seen.zip(visitors(&DIFFERENT)?).filter(|_| !catchment.has_residents)
+    {
+        catchment.tilt = TILT_BY_UNSEEN * (1.0 - seen / all).max(0.0);
+    }
+    Ok(Some((cut, catchment)))
+}
+
+/// The visitors from each place of a home or pool; below zero if it is hidden.
+fn density(home: &Cell, pools: &PoolMembers) -> f64 {
+    let places = pools.get(&home.code).map_or(1.0, |members| members.iter().map(|_| 1.0).sum());
+    home.value.unwrap_or(-1.0) / f64::max(places, 1.0)
 }
 
 impl Catchment {
@@ -132,13 +160,51 @@ impl Catchment {
             let noise = (people - all.lo).hypot(living_there - residents.lo);
             (all.value, all.lo) = (Some(people - living_there), people - living_there - noise);
         }
-        let density = |it: &Cell| {
-            let places =
-                pools.get(&it.code).map_or(1.0, |members| members.iter().map(|_| 1.0).sum());
-            it.value.unwrap_or(-1.0) / f64::max(places, 1.0)
+        homes.sort_by(|one, other| density(other, &pools).total_cmp(&density(one, &pools)));
+        Self { homes, pools: Rc::new(pools), total, has_residents: residents.is_none(), tilt: 0.0 }
+    }
+
+    /// The same with weighted homes. Hidden ones keep their people, and are taken for half as dense as any that is published.
+    fn weighted(&self, tilt: f64) -> Self {
+        let mut own = self.clone();
+        let published = self.homes.iter().rfind(|it| it.value.is_some());
+        let hidden_density = published.map_or(1.0, |it| density(it, &self.pools) / 2.0);
+        for home in &mut own.homes {
+            let Some(seen) = home.value else { continue };
+            let weight = (density(home, &self.pools) / hidden_density).powf(tilt);
+            (home.value, home.lo, home.hi) =
+                (Some(seen * weight), home.lo * weight, home.hi * weight);
+            home.range = home.range.map(|(lo, hi)| (lo * weight, hi.map(|hi| hi * weight)));
+            if let Some(total) = &mut own.total {
+                let unseen = seen * (weight - 1.0);
+                (total.value, total.lo) = (total.value.map(|it| it + unseen), total.lo + unseen);
+            }
+        }
+        own
+    }
+
+    /// A share of all visitors, seen or not, from the way in which it follows from homes.
+    fn share(&self, of: impl Fn(&Self) -> Option<Ratio>) -> Option<Ratio> {
+        let Ratio { value, lo, hi } = of(&self.weighted(self.tilt))?;
+        let others = TILTS_POSSIBLE
+            .map(|times| of(&self.weighted(times * self.tilt)).map_or(value, |it| it.value));
+        let (least, most) =
+            (others.into_iter().fold(value, f64::min), others.into_iter().fold(value, f64::max));
+        let (below, above) = ((value - lo).hypot(value - least), (hi - value).hypot(most - value));
+        Some(Ratio { value, lo: value - below, hi: value + above }.at_least(0.0).at_most(1.0))
+    }
+
+    /// Each published home as a percentage of all visitors.
+    fn percentages(&self) -> Vec<Cell> {
+        let percentage = |home: &Cell| {
+            let share = self.share(|homes| homes.partition()?.share(|it| it.code == home.code))?;
+            Some(Cell {
+                status: home.status.clone(),
+                outage: home.outage,
+                ..Cell::percentage(&home.code, Some(share))
+            })
         };
-        homes.sort_by(|one, other| density(other).total_cmp(&density(one)));
-        Self { homes, pools, total, has_residents: residents.is_none() }
+        self.homes.iter().filter_map(percentage).collect()
     }
 
     fn partition(&self) -> Option<Partition<'_>> {
@@ -156,8 +222,9 @@ impl Catchment {
     /// The first homes that together reach [`PRIMARY`], or else all that are published.
     fn core(&self) -> &[Cell] {
         let (mut reached, mut rows) = (0.0, 0);
+        let weighted = self.weighted(self.tilt);
         for percent in
-            self.partition().iter().flat_map(Partition::percentages).filter_map(|it| it.value)
+            weighted.partition().iter().flat_map(Partition::percentages).filter_map(|it| it.value)
         {
             rows += usize::from(reached < 100.0 * PRIMARY);
             reached += percent;
@@ -207,6 +274,26 @@ mod tests {
         };
         assert_eq!(core(10_000.0), ["a", "b"]);
         assert_eq!(core(10_300.0), ["a", "b", "pool"]);
+    }
+
+    #[test]
+    fn the_nearest_homes_get_back_their_unseen_visitors() {
+        // A district of the travel diaries' town: these four homes have 49 % of its visitors, and 45 % of those who were seen.
+        let homes = [
+            ("own", 1_000.0),
+            ("a", 198.0),
+            ("b", 164.0),
+            ("c", 117.0),
+            ("d", 109.0),
+            (UNLISTED, 0.0),
+        ];
+        let homes = homes.map(|(code, it)| Cell::example(code, it)).into();
+        let seen =
+            Catchment::new("own", homes, PoolMembers::new(), Some(Cell::example("", 2_304.0)));
+        let percent =
+            |homes: &Catchment| homes.percentages().iter().filter_map(|it| it.value).sum::<f64>();
+        assert!(percent(&seen) < 46.0);
+        assert!((47.5..52.0).contains(&percent(&Catchment { tilt: TILT_BY_UNSEEN / 2.0, ..seen })));
     }
 
     #[test]
