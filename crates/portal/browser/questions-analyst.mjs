@@ -30,10 +30,10 @@ async function countCrowd({ page, enter, check }) {
   await press(page, "Count the crowd");
 }
 
-/** Holds a figure of the brief against the spectators who live outside the venue's districts. */
+/** Holds a figure of the brief against the spectators who live outside the venue's own district. */
 async function ofCrowd(demo, locator, isCounted = () => true) {
   await countCrowd(demo);
-  return demo.holds(await demo.figure(locator), sum(demo.truthFile("crowd.csv").filter(it => !AROUND.includes(it.district) && isCounted(it))));
+  return demo.holds(await demo.figure(locator), sum(demo.truthFile("crowd.csv").filter(it => !VENUE.startsWith(it.district) && isCounted(it))));
 }
 
 export const questions = {

@@ -1,7 +1,6 @@
 // The questions of a reseller (S) and of the police (E), and the paths of an officer and a customer. questions.mjs runs them.
 
 import assert from "node:assert/strict";
-import fs from "node:fs";
 import path from "node:path";
 import { inflateRawSync } from "node:zlib";
 import { download, press, rowsOf, says, visitor } from "./browser.mjs";
@@ -32,11 +31,9 @@ async function openBrief(demo) {
   await press(demo.page, "Cup match", "main");
 }
 
-/** The adults whom the match brought into the districts around the stadium, from one authority or from all. */
+/** The adults whom the match brought into the stadium's district, from one authority or from all. */
 function trueCrowd(demo, lad) {
-  const folder = path.join(demo.folder, "data/event-briefs");
-  const { districts } = JSON.parse(fs.readFileSync(path.join(folder, fs.readdirSync(folder)[0]))).request;
-  const come = demo.truthFile("crowd.csv").filter(it => !districts.includes(it.district) && (!lad || it.lad === lad));
+  const come = demo.truthFile("crowd.csv").filter(it => it.district !== "LU3" && (!lad || it.lad === lad));
   return come.reduce((sum, it) => sum + Number(it.adults), 0);
 }
 

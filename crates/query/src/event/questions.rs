@@ -76,7 +76,7 @@ impl<'run> EventQuestions<'run> {
         let (hours, around) = (event.each_hour(), event.hours_around());
         let mut needed = vec![self.decide(None, &self.anywhere(&[]), event.coarser())?];
         if event.is_weighted {
-            needed.push(self.decide(Some(HOMES), &self.living_elsewhere(), event.coarser())?);
+            needed.push(self.decide(Some(HOMES), &self.seen_on_the_day(), event.coarser())?);
         }
         let mut details = vec![(HOURS, self.anywhere(&around))];
         for by in [None, Some(HOURS)] {
@@ -122,30 +122,30 @@ impl<'run> EventQuestions<'run> {
         self.people(by, &self.anywhere(hours), within)
     }
 
-    /// The weights of those who live beyond the venue's districts; none if they are too few. One answer is read twice, and paid once.
-    ///
-    /// The people at the venue would not do: most of them live there, and are no part of the crowd that came.
+    /// The weight of each home authority; none if all have too few customers. One answer is read twice, and paid once.
     pub fn weights(&mut self) -> Result<Option<HomeWeights>> {
         if !self.request.is_weighted {
             return Ok(Some(HomeWeights::of_customers()));
         }
-        let (conditions, within) = (self.living_elsewhere(), self.request.coarser());
+        let (conditions, within) = (self.seen_on_the_day(), self.request.coarser());
         self.session.weighted = true;
         let adults = self.people(Some(HOMES), &conditions, within)?;
         self.session.weighted = false;
         Ok(HomeWeights::new(&adults, &self.people(Some(HOMES), &conditions, within)?))
     }
 
-    fn living_elsewhere(&self) -> Vec<String> {
-        let EventRequest { day, districts, .. } = self.request;
-        vec![
-            format!("p.day = DATE '{day}'"),
-            format!("s.district NOT IN ({})", literals(districts)),
-        ]
+    fn seen_on_the_day(&self) -> Vec<String> {
+        vec![format!("p.day = DATE '{}'", self.request.day)]
     }
 
+    /// Nobody counts in the district where they live. Residents are seen there on any day, so a spectator from the next
+    /// district would else be no excess.
     fn at_venue(&self, day: Date, hours: &[u8]) -> Vec<String> {
-        vec![during(day, hours), format!("p.district IN ({})", literals(&self.request.districts))]
+        let visiting = self.request.districts.iter().map(|district| {
+            let code = literals([district]);
+            format!("p.district = {code} AND (s.district <> {code} OR s.district IS NULL)")
+        });
+        vec![during(day, hours), format!("({})", visiting.collect::<Vec<_>>().join(" OR "))]
     }
 
     fn anywhere(&self, hours: &[u8]) -> Vec<String> {

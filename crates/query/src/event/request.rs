@@ -104,7 +104,10 @@ fn coarser(within: Within) -> Within {
 /// `I90` when it lies outside the geography.
 pub fn districts_around(land: &Geography, lat: f64, lon: f64) -> Result<BTreeSet<String>> {
     let venue = Point::new(lat, lon);
-    let around = Atlas::new(land).position(lat, lon).and_then(|at| land.sectors.get(at));
+    let atlas = Atlas::new(land);
+    // A large sector may reach the venue although its middle is far away.
+    let around = points_in_reach(lat, lon)
+        .filter_map(|(lat, lon)| land.sectors.get(atlas.position(lat, lon)?));
     let near =
         land.sectors.iter().filter(|it| Point::new(it.lat, it.lon).distance_m(venue) <= REACH_M);
     let districts: BTreeSet<String> = near
@@ -116,6 +119,16 @@ pub fn districts_around(land: &Geography, lat: f64, lon: f64) -> Result<BTreeSet
             .remedy("correct the venue's position; the latitude comes first"));
     }
     Ok(districts)
+}
+
+/// The points of a grid of 500 m that are within reach of a position.
+fn points_in_reach(lat: f64, lon: f64) -> impl Iterator<Item = (f64, f64)> {
+    const DEGREE_M: f64 = 111_200.0;
+    let offsets = || (-4..=4).map(|step| f64::from(step) * REACH_M / 4.0);
+    let grid = offsets().flat_map(move |north| offsets().map(move |east| (north, east)));
+    grid.filter(|(north, east)| north.hypot(*east) <= REACH_M).map(move |(north, east)| {
+        (lat + north / DEGREE_M, lon + east / DEGREE_M / lat.to_radians().cos())
+    })
 }
 
 /// The days whose events are loaded.

@@ -64,6 +64,22 @@ fn an_event_has_its_unseen_visitors_too_and_is_paid_for_once() {
     }
     assert_eq!(report["build_up"].as_object().unwrap().len(), 3, "{report}");
     assert_eq!(world.data(&event("2026-03-11")), report, "the stored answers");
+    // The spectators remain an excess if their own district is counted too.
+    let wide = world.data(&[
+        "event",
+        "--districts",
+        "LS1,M1",
+        "--hours",
+        "19-22",
+        "--day",
+        "2026-03-11",
+        "--within",
+        "50",
+    ]);
+    assert!(
+        wide["attendance"][0].as_f64().is_some_and(|people| (4_900.0..7_400.0).contains(&people)),
+        "{wide}"
+    );
     let quiet = world.data(&[&event("2026-03-04")[..], &["--ordinary-day", "2026-03-11"]].concat());
     assert!(quiet["seen"].is_null() && quiet["attendance"].is_null(), "{quiet}");
 }
