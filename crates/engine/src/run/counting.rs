@@ -179,10 +179,7 @@ impl Counter<'_> {
     /// Takes the count of this name, if it waits and the vault is still the same.
     fn waiting(&self, name: &Name) -> Option<Sealed> {
         let State { vault, waiting, .. } = &mut *self.batch.state.borrow_mut();
-        // Where one plan has changed, the others may have too.
-        let is_outdated =
-            |it: &(Name, Sealed)| it.0.product == name.product && it.0.key != name.key;
-        if vault.as_ref() != Some(self.vault.manifest()) || waiting.iter().any(is_outdated) {
+        if vault.as_ref() != Some(self.vault.manifest()) {
             waiting.clear();
         }
         Some(waiting.swap_remove(waiting.iter().position(|it| it.0 == *name)?).1)
@@ -210,17 +207,12 @@ impl Counter<'_> {
 
     /// The counts that later products will ask for, as far as they are known and read the same tables as `own`.
     fn foreseen(&self, own: &PrivatePlan, counting: Counting) -> Result<Vec<Job>> {
-        let (run, state, period) = (self.run, self.batch.state.borrow(), own.period);
+        let (run, state, period) = (self.run, &mut *self.batch.state.borrow_mut(), own.period);
         let shares = |it: &&(String, Period)| {
             let view = run.policy.product(&it.0).map(|it| it.product.view);
             it.1 == period && view.is_ok_and(|it| share_tables(it, own.view))
         };
-        // A product whose cells wait needs nothing more, unless it may calibrate those after it.
-        let is_open = |product: &&(String, Period)| {
-            let mut own = state.waiting.iter().filter(|it| it.0.product == **product).peekable();
-            own.peek().is_none() || own.any(|it| it.0.counting == Counting::Thinning)
-        };
-        let later: Vec<_> = state.later.iter().filter(shares).filter(is_open).collect();
+        let later: Vec<_> = state.later.iter().filter(shares).collect();
         if later.is_empty() {
             return Ok(Vec::new());
         }
@@ -238,6 +230,10 @@ impl Counter<'_> {
                 continue;
             }
             let (key, first) = (secret.for_plan(&paid.hash()?), self.first(&history, &paid)?);
+            // A release in between may have changed its price or its pools.
+            state.waiting.retain(|(name, _)| {
+                name.key == key || name.product != (paid.subject.name().to_owned(), period)
+            });
             let is_served = drawn
                 .zip(paid.calibration_rho())
                 .is_some_and(|it| super::calibration::pays(it.0, it.1));

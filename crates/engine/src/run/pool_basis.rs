@@ -46,7 +46,11 @@ pub fn pool_basis(
     let may_be_own = basis.earlier.is_none() && policy.approval == Approval::None;
     let month = if may_be_own { period } else { period.before()? };
     let newest = |product| unless_lost(Earlier::of(instance, history, product).newest(month));
-    (basis.residents, basis.visitors) =
-        (newest(RESIDENTS)?.flatten(), newest("visitors")?.flatten());
+    basis.residents = newest(RESIDENTS)?.flatten();
+    // Footfall is published before any weighted sum is counted, so its pools need no pass of their own.
+    basis.visitors = match newest("footfall")?.flatten() {
+        None => newest("visitors")?.flatten(),
+        footfall => footfall,
+    };
     Ok(Some(basis))
 }

@@ -166,28 +166,32 @@ impl DerivedLookups {
     }
 
     /// Writes the position and the cell of each row that has one; returns how many have.
-    ///
-    /// One part after another is looked up in the rows that are left. Time comes first, since it drops most.
     pub fn find(&self, rows: &[u64], room: &mut [(usize, u64)]) -> usize {
-        let mut parts: Vec<_> = PARTS.iter().zip(&self.0).filter(|it| !it.1.is_empty()).collect();
-        parts.sort_by_key(|it| !it.0.contains(&HOUR.start));
-        let Some(((bits, table), later)) = parts.split_first() else {
-            return find(rows, room, |_| Some(0));
-        };
-        let add = |table: &[u32], bits, row| {
-            table.get(take(row, bits)).filter(|it| **it != NOWHERE).map(|it| u64::from(*it))
-        };
-        let mut found = find(rows, room, |row| add(table, bits, row));
-        for (bits, table) in later {
-            for at in 0..std::mem::take(&mut found) {
-                let (row, cell) = room[at];
-                let own = add(table, bits, rows[row]);
-                room[found] = (row, cell + own.unwrap_or_default());
-                found += usize::from(own.is_some());
-            }
+        let parts = PARTS.iter().zip(&self.0).filter(|(_, table)| !table.is_empty());
+        // A loop for each number of parts keeps their tables in registers.
+        match parts.map(|(bits, table)| (bits.start, &table[..])).collect::<Vec<_>>()[..] {
+            [only] => find_by([only], rows, room),
+            [first, second] => find_by([first, second], rows, room),
+            [first, second, third] => find_by([first, second, third], rows, room),
+            _ => find(rows, room, |row| self.cell(row)),
         }
-        found
     }
+}
+
+/// [`DerivedLookups::find`] by the first bit and the table of each part. A table has an entry for every value of its bits.
+fn find_by<const N: usize>(
+    parts: [(u32, &[u32]); N],
+    rows: &[u64],
+    room: &mut [(usize, u64)],
+) -> usize {
+    find(rows, room, |row| {
+        let add = |(first_bit, table): &(u32, &[u32])| {
+            let value =
+                usize::try_from(row >> first_bit & 0xFFFF).unwrap_or_default() & (table.len() - 1);
+            u64::from(table[value])
+        };
+        Some(parts.iter().map(add).sum()).filter(|cell| *cell < NOWHERE.into())
+    })
 }
 
 /// What every value of a part of a row adds to its cell.

@@ -163,16 +163,19 @@ impl Gatherer {
         kept.entries.truncate(distinct);
         kept.find_ends(waiting.people.len());
         kept.amounts.resize(measures.len(), Vec::new());
+        if headcount.is_some() && !measures.is_empty() {
+            self.seen.clear();
+            self.seen.resize(distinct, SeenInCell::default());
+            for &(at, entry) in &*found {
+                self.seen[position(entry)]
+                    .add(waiting.rows[at], waiting.weights.get(at).copied().unwrap_or_default());
+            }
+        }
         for (&measure, totals) in measures.iter().zip(&mut kept.amounts) {
             totals.clear();
             totals.resize(distinct, 0);
             let rows = found.iter().map(|&(at, entry)| (at, waiting.rows[at], position(entry)));
             if let Some(headcount) = headcount {
-                self.seen.clear();
-                self.seen.resize(distinct, SeenInCell::default());
-                for (at, row, entry) in rows {
-                    self.seen[entry].add(row, waiting.weights.get(at).copied().unwrap_or_default());
-                }
                 for ((total, entry), seen) in totals.iter_mut().zip(&kept.entries).zip(&self.seen) {
                     *total = headcount.amount(measure, waiting.people[entry.owner()], *seen);
                 }

@@ -89,19 +89,23 @@ impl ListCells {
 
     /// Notes the visits to listed sites on days of the period.
     fn gather(&mut self, visits: &[u64]) {
-        self.uses.fill(Use::default());
-        for &visit in visits {
-            let (site, day) = (part(visit, Dimension::Site), part(visit, Dimension::Day));
-            let is_listed = self.listed.get(site).is_some_and(|it| *it != NOWHERE);
-            if !is_listed || day == usize::from(OTHER_DAY) {
-                continue;
-            }
-            let members = self.lists.bits().iter().map(|it| it.get(site).copied().unwrap_or(0));
-            for (own, members) in self.uses.iter_mut().zip(members.chain([1])) {
-                own.members |= members;
-                own.days |= u32::from(members != 0) << day;
-                own.visits += usize::from(members != 0);
-            }
+        let is_counted = |visit: &&u64| {
+            self.listed.get(part(**visit, Dimension::Site)).is_some_and(|it| *it != NOWHERE)
+                && part(**visit, Dimension::Day) != usize::from(OTHER_DAY)
+        };
+        self.rows.clear();
+        self.rows.extend(visits.iter().filter(is_counted));
+        let lists = self.lists.bits().iter().map(Some).chain([None]);
+        for (own, list) in self.uses.iter_mut().zip(lists) {
+            *own = self.rows.iter().fold(Use::default(), |before, &visit| {
+                let members =
+                    list.map_or(1, |it| it.get(part(visit, Dimension::Site)).copied().unwrap_or(0));
+                Use {
+                    members: before.members | members,
+                    days: before.days | u32::from(members != 0) << part(visit, Dimension::Day),
+                    visits: before.visits + usize::from(members != 0),
+                }
+            });
         }
     }
 }

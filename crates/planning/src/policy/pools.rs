@@ -43,7 +43,7 @@ pub struct PoolBasis {
     pub earlier: Option<(Publication, ReleasePools)>,
     /// A release of `residents`.
     pub residents: Option<Publication>,
-    /// A release of `visitors`.
+    /// A release of `footfall`, or one of `visitors`, which includes the residents.
     pub visitors: Option<Publication>,
 }
 

@@ -124,6 +124,29 @@ fn products_share_a_pass_although_each_charge_changes_the_prices_of_the_next() {
 }
 
 #[test]
+fn the_catalogue_reads_stays_twice_although_its_pools_follow_from_a_release_in_between() {
+    let mut operator = Operator::copy(&super::inference::SILENT.0.instance);
+    let folder = operator.instance.policy_dir();
+    fs::remove_dir_all(&folder).unwrap();
+    fs::create_dir(&folder).unwrap();
+    product::write_catalogue(&folder, NonZeroU64::MIN).unwrap();
+    let products =
+        ["residents", "footfall", "visitors", "catchment", "trips", "commuting", "mobility"];
+    let text = fs::read_to_string(folder.join("policy.toml")).unwrap();
+    let head =
+        text.split_once("[products]").unwrap().0.replace("coverage = []", "coverage = [\"MK\"]");
+    let listed = products.map(|it| format!("{it} = \"{it}.toml\"\n")).concat();
+    fs::write(folder.join("policy.toml"), format!("{head}[products]\n{listed}")).unwrap();
+    operator.policy = Policy::read(&operator.instance).unwrap();
+    let run = engine::run::Run { partial: true, ..operator.run() };
+    let batch = Batch::of(products.map(|it| (it, october())), &|_, _| ());
+    for product in products {
+        run.product_in(&batch, product, october()).unwrap();
+    }
+    assert_eq!(batch.passes(), 1 + 2, "that of the residents, and two of stays");
+}
+
+#[test]
 fn who_objects_between_two_products_is_not_in_the_count_that_waited() {
     let products = ["web_audience", "web_usage"];
     let most =

@@ -11,7 +11,7 @@ use vault::stay::HOUR_STEPS;
 
 use super::rows::{Habit, Life, row_of};
 use crate::count::derived_row::{DerivedRow, VISITOR, WORKER, time};
-use crate::count::layout::part;
+use crate::count::layout::{HOUR, part};
 
 /// The hours at which a silence says nothing about where somebody is. At night, a silent phone is mostly at home.
 const ACTIVE_HOURS: RangeInclusive<usize> = 9..=22;
@@ -147,7 +147,14 @@ impl Life<'_> {
                 if own != 0 && piece.is_stay() {
                     let segment = Habit::at(habits, piece).map_or(0, |it| it.segment);
                     let row = row_of(piece, 0).with(Dimension::Segment, segment);
-                    rows.extend(ones(own).map(|hour| row.with(Dimension::Hour, hour).pack()));
+                    let (first, count) = (own.trailing_zeros(), own.count_ones());
+                    let at = |hour: u32| row.pack() | u64::from(hour) << HOUR.start;
+                    // Consecutive hours are written without a branch for each.
+                    if own.ilog2() + 1 == first + count {
+                        rows.extend((first..first + count).map(at));
+                    } else {
+                        rows.extend(ones(own).map(u32::from).map(at));
+                    }
                 }
             }
         }

@@ -82,7 +82,7 @@ impl Timeline {
             append_stays((visits, days.end), (&inference, &spots[..]), pieces);
             seen.days += u32::try_from(days.len()).unwrap_or_default();
         }
-        pieces.sort_by_key(|it| (it.day.number, it.start));
+        pieces.sort_by_key(|it| u32::from(it.day.number) << 16 | u32::from(it.start));
         (anchors, Seen { spells: seen.spells / f64::from(seen.days.max(1)), ..seen })
     }
 

@@ -68,12 +68,16 @@ impl<'own> Gravity<'own> {
             // All places count alike then, and only the table's own figures give them a size.
             residents.fill(1.0);
         }
+        let lacks_residents = basis
+            .visitors
+            .as_ref()
+            .is_some_and(|it| publication::is_footfall(&it.manifest.product));
         for (stayed, residents) in visitors.iter_mut().zip(&residents) {
-            *stayed = if *stayed > 0.0 {
-                (*stayed - residents).max(*stayed / 10.0)
-            } else {
-                VISITORS_EACH * residents
-            };
+            if *stayed <= 0.0 {
+                *stayed = VISITORS_EACH * residents;
+            } else if !lacks_residents {
+                *stayed = (*stayed - residents).max(*stayed / 10.0);
+            }
         }
         let inhabited = (0..visitors.len()).filter(|at| visitors[*at] > 0.0).collect();
         Self {
