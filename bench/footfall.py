@@ -79,7 +79,7 @@ class World:
         )
 
     def venue_of(self, gain: Any) -> tuple[list[str], int]:
-        """The districts that the program counts around the match's busiest cell, and what they truly gain."""
+        """The districts that the program counts around the match's busiest cell, and what its own truly gains."""
         if not self.has_match:
             return [], 0
         rows = self.match_day()
@@ -90,7 +90,7 @@ class World:
         )
         self.load("venue")
         venue = self.event("--at", f"{cell.latitude},{cell.longitude}", "--within", 5000)["districts"]
-        return venue, int(gain.reindex(venue).sum())
+        return venue, int(gain.max())
 
     def live_diaries(self) -> Truth:
         diaries: Any = importlib.reload(importlib.import_module("diaries"))

@@ -1,30 +1,29 @@
-"""The month: `release run --all` and four questions, beside an earlier program and DuckDB (docs/performance.md).
+"""The month: `release run --all` and four questions, beside DuckDB (docs/performance.md).
 
-    python month.py QUORATE EARLIER SCRATCH SIMS DAYS [--of WHO] [FLAGS OF SIMULATE]    # needs duckdb, pynacl
+    python month.py QUORATE SCRATCH SIMS [--beside OTHER] [FLAGS OF SIMULATE]    # needs duckdb, pynacl
 
-All three read one vault. Quorate releases its default catalogue. The earlier program has none, so it releases the same
-18 products at their fixed prices, with fewer tables. DuckDB counts exactly and protects nobody. It has only the tables
+Quorate releases its default catalogue of 28 days. DuckDB counts exactly and protects nobody. It has only the tables
 that need no inferred stays, so it is compared with those products alone, and it reads the vault decrypted beforehand.
-Times are processor seconds. SCRATCH keeps the vault and the results, so `--of` can measure one program again.
+OTHER is another version of Quorate, which loads its own vault. SCRATCH keeps the vaults for the next run.
 """
 
 import argparse
-import json
 import os
 import re
 import shutil
 import subprocess
 import sys
 import time
+from contextlib import chdir
 from pathlib import Path
 
 import duckdb
+from record import record
 from tables import plain
 
 Figures = dict[str, float]
 
 PERIOD = "2026-11"
-LEFT_OUT = "migration|zone_visitors|inbound|activity"  # they need other inputs
 PLAIN = "residents|presence|web_audience|web_usage"
 PEOPLE = "SELECT COUNT(DISTINCT subscriber_id) FROM"
 QUESTIONS = {
@@ -82,42 +81,25 @@ def load(program: Path, raw: Path, folder: Path) -> Figures:
     return timed(program, folder, "ingest", str(raw))
 
 
-def write_policy(program: Path, folder: Path, sims: int) -> Path:
-    """A program's own policy. One with fixed prices gets every product in every month, and caps that pay for them."""
-    shutil.rmtree(folder, ignore_errors=True)
-    timed(program, folder, "init", ".")
-    policy = folder / "data/policy"
-    if "\ntrips = " in (policy / "policy.toml").read_text():
-        edit(policy / "policy.toml", "^# people = .*", f"people = {sims}")
-        return policy
-    for file in policy.glob("*.toml"):
-        edit(file, "^(every|starts) = .*$", "")
-    edit(policy / "policy.toml", rf'^# (?!{LEFT_OUT})(\w+ = "\w+\.toml")', r"\1")
-    edit(policy / "policy.toml", '^rho = "0.05"\ndelta = "1e-10"', 'rho = "0.2"\ndelta = "1e-9"')
-    return policy
-
-
-def copy(loaded: Path, policy: Path, folder: Path) -> Path:
-    """A copy of the loaded folder with a policy. No command here changes a table, so these are linked."""
+def copy(loaded: Path, folder: Path) -> Path:
+    """A copy of the loaded folder. No command here changes a table, so these are linked."""
 
     def put(file: str, to: str) -> None:
         (os.link if file.endswith(".enc") else shutil.copy2)(file, to)
 
     shutil.rmtree(folder, ignore_errors=True)
     shutil.copytree(loaded, folder, copy_function=put)
-    shutil.rmtree(folder / "data/policy")
-    shutil.copytree(policy, folder / "data/policy")
     return folder
 
 
-def measure(program: Path, loaded: Path, folder: Path, sims: int, runs: dict[str, str]) -> dict[str, Figures]:
+def measure(program: Path, loaded: Path, folder: Path, sims: int) -> dict[str, Figures]:
     """Asks the questions, and then releases each set of products on a new copy."""
-    policy = write_policy(program, folder.with_suffix(".policy"), sims)
+    edit(loaded / "data/policy/policy.toml", "^# people = .*", f"people = {sims}")
     day = max(loaded.glob(f"data/vault/{PERIOD}/stay/*")).name[:10]
-    copy(loaded, policy, folder)
+    copy(loaded, folder)
     found = {name: timed(program, folder, "query", sql.format(day=day)) for name, sql in QUESTIONS.items()}
-    for name, products in runs.items():
-        file = copy(loaded, policy, folder) / "data/policy/policy.toml"
+    for name, products in {"products without stays": PLAIN, "all products": r"\w+"}.items():
+        file = copy(loaded, folder) / "data/policy/policy.toml"
         edit(file, rf'^(?!(?:{products}) )\w+ = "\w+\.toml".*$', "")
         found[name] = timed(program, folder, "release", "run", "--all", "--period", PERIOD, "--partial")
     return found
@@ -130,9 +112,8 @@ def peer(loaded: Path, folder: Path) -> dict[str, Figures]:
             own = folder / table.relative_to(month).with_suffix("")
             own.parent.mkdir(parents=True, exist_ok=True)
             own.write_bytes(plain(table, loaded / f"keys/{kept}-{PERIOD}.key").getvalue())
-    os.chdir(folder)
-    with duckdb.connect() as connection:
-        connection.execute(VIEWS)
+    with chdir(folder), duckdb.connect() as connection:
+        connection.execute("SET enable_progress_bar = false;" + VIEWS)
         began = time.process_time()
         for statement in TABLES:
             connection.execute(statement).fetchall()
@@ -143,31 +124,22 @@ def peer(loaded: Path, folder: Path) -> dict[str, Figures]:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, allow_abbrev=False)
-    for name in "quorate", "earlier", "scratch":
+    for name in "quorate", "scratch", "--beside":
         parser.add_argument(name, type=lambda it: Path(it).resolve())
     parser.add_argument("sims", type=int)
-    parser.add_argument("days", type=int)
-    parser.add_argument("--of", choices=["quorate", "earlier", "duckdb"])
     given, flags = parser.parse_known_args()
     scratch, sims = given.scratch, given.sims
-    loaded, file = scratch / "loaded", scratch / "result.json"
-    found: dict[str, object] = {}
-    if not loaded.exists():
-        world = ["--dir", str(scratch / "operator"), "--subscribers", str(sims), "--days", str(given.days), "--varied"]
-        first = [] if "--first-day" in flags else ["--first-day", f"{PERIOD}-01"]
-        timed(given.quorate, scratch / "simulated", "simulate", *world, *first, *flags)
-        found["load"] = load(given.quorate, scratch / "operator/raw", loaded)
-    everything = {"all products": r"\w+"}
-    if given.of in (None, "earlier"):
-        found["earlier"] = measure(given.earlier, loaded, scratch / "earlier", sims, everything)
-    if given.of in (None, "duckdb"):
-        found["duckdb"] = peer(loaded, scratch / "duckdb")
-    if given.of in (None, "quorate"):
-        runs = {"products without stays": PLAIN, **everything}
-        found["quorate"] = measure(given.quorate, loaded, scratch / "quorate", sims, runs)
-    before = json.loads(file.read_text()) if file.exists() else {}
-    file.write_text(json.dumps({**before, "sims": sims, "days": given.days, "flags": flags, **found}, indent=1))
-    print(file.read_text())
+    if not (scratch / "operator").exists():
+        world = f"--subscribers {sims} --days 28 --first-day {PERIOD}-01 --varied".split()
+        timed(given.quorate, scratch / "simulated", "simulate", "--dir", str(scratch / "operator"), *world, *flags)
+    found: dict[str, object] = {"sims": sims}
+    for name, program in {"quorate": given.quorate, "other": given.beside}.items():
+        if program:
+            if not (scratch / name).exists():
+                load(program, scratch / "operator/raw", scratch / name)
+            found[name] = measure(program, scratch / name, scratch / "copy", sims)
+    found["duckdb"] = peer(scratch / "quorate", scratch / "duckdb")
+    record(f"month.py QUORATE SCRATCH {sims} {' '.join(flags)}", found)
 
 
 if __name__ == "__main__":

@@ -1,9 +1,10 @@
 """The processor time of statements that cost no budget, on each protocol.
 
-    python statements.py QUORATE [OTHER ...] [--long-ledger PROGRAM]    # needs psycopg, adbc-driver-flightsql, pyarrow
+    python statements.py QUORATE [--beside OTHER] [--long-ledger PROGRAM]
 
 Each program serves a town of its own. A time includes the server's workers and its private PostgreSQL. "New text" is a
 statement that the server has not seen before. PROGRAM is the example `long_ledger`, which makes 10,000 ledger entries.
+Needs psycopg, adbc-driver-flightsql and pyarrow.
 """
 
 import argparse
@@ -20,6 +21,7 @@ from tempfile import TemporaryDirectory
 
 import adbc_driver_flightsql.dbapi as flight
 import psycopg
+from record import record
 
 POSTGRES, HTTP, FLIGHT = 21480, 21481, 21482
 REPEATS = 50
@@ -113,8 +115,7 @@ def clients(password: str, token: str) -> Iterator[dict[str, IsAnswered]]:
         yield {"PostgreSQL": over_postgresql, "HTTP": over_http, "Flight SQL": over_flight}
 
 
-def measure(server: int, protocols: dict[str, IsAnswered]) -> None:
-    print("| processor ms | repeated | new text |\n|---|---|---|")
+def measure(server: int, protocols: dict[str, IsAnswered]) -> Iterator[dict[str, object]]:
     for name, sql in STATEMENTS.items():
         for number, (protocol, is_answered) in enumerate(protocols.items()):
             is_answered(sql)
@@ -126,22 +127,25 @@ def measure(server: int, protocols: dict[str, IsAnswered]) -> None:
                 if any(is_answered(text) == (name == "a refusal") for text in texts):
                     raise SystemExit(f"{name} over {protocol} had the wrong outcome")
                 times.append((processor_ms(server) - before) / REPEATS)
-            print(f"| {name}, {protocol} | {times[0]:.1f} | {times[1]:.1f} |", flush=True)
+            yield {"statement": name, "protocol": protocol, "repeated": times[0], "new text": times[1]}
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("programs", nargs="+", type=Path)
+    parser.add_argument("quorate", type=Path)
+    parser.add_argument("--beside", type=Path)
     parser.add_argument("--long-ledger", type=Path)
     given = parser.parse_args()
-    for program in map(Path.resolve, given.programs):
+    programs = {"quorate": given.quorate, "other": given.beside}
+    found = {}
+    for who, program in ((who, it.resolve()) for who, it in programs.items() if it):
         with TemporaryDirectory() as name:
             folder = Path(name)
             os.environ["XDG_STATE_HOME"] = str(folder / "state")
             password, token = prepare(program, folder, given.long_ledger)
-            print(program.name)
             with served(program, folder) as server, clients(password, token) as protocols:
-                measure(server, protocols)
+                found[who] = list(measure(server, protocols))
+    record("statements.py QUORATE" + " --long-ledger PROGRAM" * bool(given.long_ledger), found)
 
 
 if __name__ == "__main__":

@@ -1,25 +1,15 @@
 //! `cargo xtask bench`: a workload and its peer in one run, as ratios.
 //!
-//! W1 to W3 release people by site, W4 loads raw files and W5 places events, compared with DuckDB on the same files; W6
-//! asks questions; W7 draws noise, compared with OpenDP; W9 goes from a clone to the first result; `utility` compares
-//! released tables with those of other differential privacy tools at the same ε; `honesty` checks the printed intervals
-//! against the truth; `budget` measures what a month's budget pays for.
+//! W1 releases people by site, compared with DuckDB on the same rows; `utility` compares released tables with those of other
+//! differential privacy tools at the same ε; `honesty` checks the printed intervals against the truth; `budget` measures what a
+//! month's budget pays for.
 
 mod budget;
-mod history;
 mod honesty;
-mod layout;
-mod month;
 mod page;
 mod table;
 mod utility;
-mod w4;
-mod w5;
-mod w6;
-mod w7;
-mod w9;
-mod web;
-mod wires;
+mod w1;
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -39,7 +29,7 @@ pub(crate) struct Arguments {
     /// People in the vault; a million when absent, in `utility` a tenth of it.
     #[arg(long)]
     subscribers: Option<u32>,
-    /// Visits of each; in W4 and W5 events of each, in W4 a third as many pages.
+    /// Visits of each.
     #[arg(long, default_value_t = 10)]
     visits: u32,
     /// Runs of each engine.
@@ -48,25 +38,13 @@ pub(crate) struct Arguments {
     /// Where to write the data; a temporary folder when absent. Removed afterwards.
     #[arg(long)]
     scratch: Option<PathBuf>,
-    /// The data folder that `wires` asks, with released presence and nobody who may log in; one of its own when absent.
-    #[arg(long, value_name = "FOLDER")]
-    instance: Option<PathBuf>,
-    /// In `budget`, also ask until the reserve refuses: 1,600 questions.
-    #[arg(long)]
-    exhaust: bool,
     /// Print the raw results as JSON.
     #[arg(long)]
     json: bool,
-    /// Whom to run ours beside; nobody where the disk will not hold what a peer writes, ClickHouse in W1 and W2.
-    #[arg(long, value_enum, default_value_t = Beside::Duckdb)]
-    beside: Beside,
     /// Write docs/performance.md, docs/utility.md, docs/honesty.md and docs/budget.md from the committed results,
-    /// append new results to bench/history.jsonl, and measure nothing.
+    /// and measure nothing.
     #[arg(long)]
     page: bool,
-    /// What W9 runs in the clone, with its arguments; README's first command when absent.
-    #[arg(long, num_args = 1.., allow_hyphen_values = true)]
-    command: Vec<String>,
     #[command(flatten)]
     utility: utility::Options,
     #[command(flatten)]
@@ -74,61 +52,16 @@ pub(crate) struct Arguments {
 }
 
 impl Arguments {
-    fn is_alone(&self) -> bool {
-        self.beside == Beside::Nobody
-    }
-
     fn subscribers(&self) -> u32 {
         self.subscribers.unwrap_or(1_000_000)
-    }
-
-    /// The command that repeats W4 or W5.
-    fn again(&self, workload: &str) -> String {
-        let (people, visits, repeats) = (self.subscribers(), self.visits, self.repeats);
-        let beside = self.beside.again();
-        format!(
-            "cargo xtask bench --workload {workload} --subscribers {people} --visits {visits} --repeats {repeats}{beside} --json"
-        )
-    }
-}
-
-/// Whom ours runs beside.
-#[derive(Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
-enum Beside {
-    Nobody,
-    Duckdb,
-    /// And DuckDB.
-    Clickhouse,
-}
-
-impl Beside {
-    /// The argument, as it is given again.
-    const fn again(self) -> &'static str {
-        match self {
-            Self::Nobody => " --beside nobody",
-            Self::Duckdb => "",
-            Self::Clickhouse => " --beside clickhouse",
-        }
     }
 }
 
 /// The workloads that have a peer.
 #[derive(Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
 enum Workload {
+    /// A release of people by site, beside DuckDB.
     W1,
-    W2,
-    W3,
-    W4,
-    W5,
-    /// Questions: released tables, answers that stand, fresh ones.
-    W6,
-    /// Questions over the wires, one client of each.
-    Wires,
-    W7,
-    /// Clone to first result, nothing built before.
-    W9,
-    /// The vault's files beside a Delta table.
-    Layout,
     /// What the same ε buys, beside other tools.
     Utility,
     /// Whether printed intervals hold the people who were there.
@@ -147,16 +80,7 @@ pub(crate) fn run(arguments: &Arguments, root: &Path) -> Outcome {
             .and_then(|()| budget::page(root));
     }
     match arguments.workload {
-        Workload::W1 => web::run(web::Which::W1, arguments, root),
-        Workload::W2 => web::run(web::Which::W2, arguments, root),
-        Workload::W3 => web::run(web::Which::W3, arguments, root),
-        Workload::W4 => w4::run(arguments, root),
-        Workload::W5 => w5::run(arguments, root),
-        Workload::W6 => w6::run(arguments, root),
-        Workload::Wires => wires::run(arguments, root),
-        Workload::W9 => w9::run(arguments, root),
-        Workload::Layout => layout::run(arguments),
-        Workload::W7 => w7::run(arguments.json, root),
+        Workload::W1 => w1::run(arguments, root),
         Workload::Utility => utility::run(arguments, root),
         Workload::Budget => budget::run(arguments, root),
         Workload::FirstMonth => honesty::first_month::run(arguments, root),
@@ -181,11 +105,6 @@ pub(crate) fn said(output: std::process::Output) -> Result<String, Box<dyn std::
 
 fn measured(text: &str) -> Result<Value, Box<dyn std::error::Error>> {
     Ok(serde_json::from_str(text.trim())?)
-}
-
-/// A Python with the peer, in an environment of its own.
-fn peer(scratch: &Path) -> Result<PathBuf, Box<dyn std::error::Error>> {
-    environment(scratch, "peer", &[PEER])
 }
 
 /// A Python with packages, in an environment of its own.
@@ -257,4 +176,13 @@ fn commit(root: &Path) -> Result<String, Box<dyn std::error::Error>> {
     let mut git = Command::new("git");
     let commit = said(git.args(["rev-parse", "--short", "HEAD"]).current_dir(root).output()?)?;
     Ok(commit.trim().to_owned())
+}
+
+/// A number with thousands separators; a dash for none.
+fn whole(number: &Value) -> String {
+    let Some(digits) = number.as_f64().map(|it| format!("{it:.0}")) else {
+        return "–".to_owned();
+    };
+    let groups = digits.as_bytes().rchunks(3).rev().map(String::from_utf8_lossy);
+    groups.collect::<Vec<_>>().join(",")
 }

@@ -76,20 +76,16 @@ pub(crate) fn optimised(root: &Path) -> Result<PathBuf, Box<dyn std::error::Erro
     Ok(root.join(target).join(profile).join("quorate"))
 }
 
-/// `cargo run` of an optimised example of `quorate`, ready for its arguments.
-pub(crate) fn example(root: &Path, name: &str) -> Command {
+/// An optimised example, ready for its arguments: the one that was built with `QUORATE_PROGRAM`, or else `cargo run` of it.
+pub(crate) fn example(root: &Path, package: &str, name: &str) -> Command {
+    let built = env::var_os("QUORATE_PROGRAM")
+        .map(|it| Path::new(&it).with_file_name("examples").join(name));
+    if let Some(built) = built.filter(|it| it.exists()) {
+        return Command::new(built);
+    }
     let mut run = cargo(root);
-    run.args([
-        "run",
-        "--quiet",
-        "--profile",
-        &profile(),
-        "--package",
-        "quorate",
-        "--example",
-        name,
-    ]);
-    run.arg("--");
+    run.args(["run", "--quiet", "--profile", &profile(), "--package", package]);
+    run.args(["--example", name, "--"]);
     run
 }
 

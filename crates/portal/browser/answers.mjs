@@ -127,7 +127,7 @@ for (const width of [390, 1280]) {
     await press(page, "Flows", "nav");
     await press(page, "Trips between local authorities");
     const pairs = rowsOf(`trips-${month}`).filter(it => it.level === "flow" && Number(it.people_weighted));
-    const measure = 2 * pairs.filter(it => Number(it.rows_weighted)).length >= pairs.length ? "rows" : "people", size = it => Number(it[`${measure}_weighted`]);
+    const measure = 2 * pairs.filter(it => Number(it.rows_weighted)).length >= pairs.length ? "rows" : "people", size = it => Number(it[`${measure}_weighted`]) || 0;
     await answers(page, pairs.filter(it => it.origin_lad !== it.destination_lad).reduce((one, other) => size(other) > size(one) ? other : one), measure);
     const tables = await check("flows");
     await pansAndZooms(page, page.locator("#flows .map"));

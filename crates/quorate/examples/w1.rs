@@ -1,9 +1,8 @@
-//! Workloads W1 to W3 and W6: web audience through the whole release, and questions; run by `cargo xtask bench`.
+//! Workload W1: web audience through the whole release; run by `cargo xtask bench`.
 //!
 //! `generate DIR PEOPLE VISITS` writes that many people with that many visits each, sites by a power law, as plain and as
-//! encrypted tables, and the region of each sector; `release DIR BY…` bounds, gates, noises, charges
-//! and writes files of a table of sites by these dimensions; `decode DIR` only reads the two columns. Each
-//! of the latter prints seconds and peak memory as JSON.
+//! encrypted tables; `release DIR` bounds, gates, noises, charges and writes files of a table of sites; `decode DIR` only reads
+//! the two columns. Each of the latter prints seconds and peak memory as JSON.
 
 use std::error::Error;
 use std::fs::{self, DirBuilder, File};
@@ -13,16 +12,14 @@ use std::sync::Arc;
 use std::time::Instant;
 
 use arrow::array::{ArrayRef, RecordBatch, UInt8Array, UInt16Array, UInt32Array};
-use engine::run::{Partner, Program, Run};
+use engine::run::{Program, Run};
 use parquet::arrow::arrow_reader::ParquetRecordBatchReaderBuilder;
 use parquet::arrow::{ArrowWriter, ProjectionMask};
 use parquet::basic::{Compression, ZstdLevel};
 use parquet::file::properties::WriterProperties;
 use planning::policy::Policy;
-use query::{Database, QueryContext, QuerySession, SnapshotCache};
-use reference::{Geography, Site, SiteList};
+use reference::{Site, SiteList};
 use serde_json::{Value, json};
-use vault::Vault;
 use vault::instance::Instance;
 use vault::keys::TableKeys;
 use vault::table::TableWriter;
@@ -66,7 +63,7 @@ purpose = "bench"
 rows = ["site"]
 contribution_bound = 32
 delta = "1e-12"
-tables = [{ name = "NAME", by = [BY], rho = "0.01" }]
+tables = [{ name = "site", rho = "0.01" }]
 "#;
 
 #[expect(clippy::print_stdout, reason = "a measurement is printed")]
@@ -77,22 +74,17 @@ fn main() -> Outcome {
         ["generate", dir, people, visits] => {
             generate(Path::new(dir), people.parse()?, visits.parse()?)
         }
-        ["ask", dir] => {
-            println!("{}", ask(Path::new(dir))?);
-            Ok(())
-        }
-        [mode @ ("release" | "decode"), dir, by @ ..] => {
+        [mode @ ("release" | "decode"), dir] => {
             let started = Instant::now();
             let cells = match *mode {
-                "release" => release(Path::new(dir), by)?,
+                "release" => release(Path::new(dir))?,
                 _ => decode(Path::new(dir))?,
             };
             let (seconds, megabytes) = (started.elapsed().as_secs_f64(), peak_megabytes()?);
             println!("{{\"seconds\":{seconds},\"megabytes\":{megabytes},\"result\":{cells}}}");
             Ok(())
         }
-        _ => Err("usage: w1 generate DIR PEOPLE VISITS | release DIR BY... | decode DIR | ask DIR"
-            .into()),
+        _ => Err("usage: w1 generate DIR PEOPLE VISITS | release DIR | decode DIR".into()),
     }
 }
 
@@ -121,10 +113,6 @@ fn append(
 fn generate(dir: &Path, people: u32, visits: u32) -> Outcome {
     fs::create_dir_all(dir)?;
     fs::write(dir.join("people"), people.to_string())?;
-    let sectors = &Geography::built_in().sectors;
-    let regions = (0_u32..).zip(sectors).map(|(at, it)| format!("{at},{}\n", it.region));
-    let regions = regions.collect::<String>();
-    fs::write(dir.join("regions.csv"), format!("sector,region\n{regions}"))?;
     let mut random = fastrand::Rng::with_seed(8412);
     let mut of_hours = fastrand::Rng::with_seed(8413);
     let (mut of_people, mut of_visits) = (None, None);
@@ -172,7 +160,7 @@ fn generate(dir: &Path, people: u32, visits: u32) -> Outcome {
 
 /// Writes the tables again as a load does, and keeps their keys and digests beside them.
 fn encrypt(dir: &Path) -> Outcome {
-    let (keys, mut stored) = (TableKeys::of(&empty(dir, &[])?, MONTH.parse()?)?, Vec::new());
+    let (keys, mut stored) = (TableKeys::of(&empty(dir)?, MONTH.parse()?)?, Vec::new());
     for (plain, name) in TABLES {
         let rows = ParquetRecordBatchReaderBuilder::try_new(File::open(dir.join(plain))?)?;
         let fields = rows.schema().fields().clone();
@@ -200,14 +188,14 @@ fn power_law(random: &mut fastrand::Rng) -> u32 {
 }
 
 /// An instance in `dir` that may release the one table of the workload, with its data.
-fn instance(dir: &Path, by: &[&str]) -> Outcome<Instance> {
-    let instance = empty(dir, by)?;
+fn instance(dir: &Path) -> Outcome<Instance> {
+    let instance = empty(dir)?;
     fill(&instance, dir)?;
     Ok(instance)
 }
 
 /// The same without data.
-fn empty(dir: &Path, by: &[&str]) -> Outcome<Instance> {
+fn empty(dir: &Path) -> Outcome<Instance> {
     let (root, keys) = (dir.join("instance"), fs::canonicalize(dir)?.join("keys"));
     for old in [&root, &keys] {
         if old.exists() {
@@ -216,10 +204,7 @@ fn empty(dir: &Path, by: &[&str]) -> Outcome<Instance> {
     }
     let format = Instance::init(&root)?.config.format;
     fs::write(root.join("policy/policy.toml"), POLICY)?;
-    let by: Vec<String> = by.iter().map(|it| format!("\"{it}\"")).collect();
-    let name = if by.is_empty() { "site" } else { "site_by" };
-    let product = PRODUCT.replace("BY", &by.join(", ")).replace("NAME", name);
-    fs::write(root.join("policy/web_audience.toml"), product)?;
+    fs::write(root.join("policy/web_audience.toml"), PRODUCT)?;
     fs::write(
         root.join("quorate.toml"),
         format!(
@@ -276,61 +261,11 @@ fn fill(instance: &Instance, dir: &Path) -> Outcome {
     Ok(fs::write(vault.join("manifest.json"), manifest.to_string())?)
 }
 
-fn release(dir: &Path, by: &[&str]) -> Outcome<u64> {
-    let instance = instance(dir, by)?;
+fn release(dir: &Path) -> Outcome<u64> {
+    let instance = instance(dir)?;
     let policy = Policy::read(&instance)?;
     let run = Run::new(&instance, &policy, Program { name: "bench", digest: "bench" })?;
     Ok(run.product("web_audience", MONTH.parse()?)?.publication.manifest.cells_released)
-}
-
-/// Questions that nobody asked before, each of another kind.
-const FRESH: [&str; 6] = [
-    "SELECT COUNT(DISTINCT subscriber_id) FROM visit",
-    "SELECT hour, COUNT(DISTINCT subscriber_id), COUNT(*) FROM visit GROUP BY hour",
-    "SELECT site, COUNT(DISTINCT subscriber_id) FROM visit GROUP BY site",
-    "SELECT gender, AVG(minutes) FROM visit JOIN subscriber USING (subscriber_id) GROUP BY gender",
-    "SELECT age_band, COUNT(DISTINCT subscriber_id) FROM subscriber GROUP BY age_band",
-    "SELECT COUNT(*) FROM visit WHERE site = 'site-7.example' AND hour BETWEEN 8 AND 9",
-];
-
-const STORED: &str =
-    "SELECT hour, COUNT(DISTINCT subscriber_id), COUNT(*) FROM visit GROUP BY hour ORDER BY hour";
-const RELEASED: &str = "SELECT site, people FROM released.web_audience WHERE people > 1000 ORDER BY people DESC LIMIT 20";
-
-/// How often a statement that costs nothing is asked.
-const AGAIN: usize = 200;
-
-/// Seconds of fresh questions, of one asked again, and of a released table, one in process.
-fn ask(dir: &Path) -> Outcome<String> {
-    let instance = instance(dir, &[])?;
-    let policy = Policy::read(&instance)?;
-    let run = Run::new(&instance, &policy, Program { name: "bench", digest: "bench" })?;
-    run.product("web_audience", MONTH.parse()?)?;
-    let snapshot = Vault::open(&instance)?.snapshot(MONTH.parse()?)?;
-    let context = Arc::new(QueryContext::of(&policy, vec![snapshot]));
-    let cache = SnapshotCache::default();
-    let session = QuerySession::over(
-        &run,
-        (&context, &cache),
-        (Database::Protected, None),
-        Partner::operator(),
-    )?;
-    let timed = |sql: &str| -> Outcome<f64> {
-        let started = Instant::now();
-        session.answer(&session.decide(sql)?)?;
-        Ok(started.elapsed().as_secs_f64())
-    };
-    let all = |statements: Vec<&str>| -> Outcome<String> {
-        let seconds = statements.into_iter().map(&timed).collect::<Outcome<Vec<_>>>()?;
-        Ok(format!("{seconds:?}"))
-    };
-    let fresh = all(FRESH.to_vec())?;
-    let stored = all(vec![STORED; AGAIN])?;
-    let released = all(vec![RELEASED; AGAIN])?;
-    let megabytes = peak_megabytes()?;
-    Ok(format!(
-        "{{\"fresh\":{fresh},\"stored\":{stored},\"released\":{released},\"megabytes\":{megabytes}}}"
-    ))
 }
 
 /// Reads both columns on as many threads as the release: the floor under any answer.

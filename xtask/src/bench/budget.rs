@@ -1,7 +1,7 @@
 //! `budget`: what a month's reserve buys an operator of a given size, measured on real answers.
 //!
-//! (1) Simulate and load one day. (2) Ask five questions at three accuracies, each time with an empty ledger. (3) Release, and ask again.
-//! (4) With `--exhaust`, ask until the reserve refuses, and let one area ask a thousand questions. docs/budget.md shows committed results.
+//! (1) Simulate and load one day. (2) Ask five questions at three accuracies, each time with an empty ledger.
+//! docs/budget.md shows committed results.
 
 mod page;
 
@@ -40,19 +40,18 @@ const QUESTIONS: [(&str, &str); 5] = [
         "women of 25 to 34 by site",
         "SELECT site, # FROM visit JOIN subscriber USING (subscriber_id) WHERE gender = 'F' AND age_band = '25-34' GROUP BY site",
     ),
-    ("people by district and hour", "SELECT area, hour, # FROM presence GROUP BY area, hour"),
+    (
+        "people by district and hour",
+        "SELECT district, hour, # FROM presence GROUP BY district, hour",
+    ),
 ];
-
-const AGES: [&str; 7] = ["18-24", "25-34", "35-44", "45-54", "55-64", "65-74", "75+"];
 
 #[expect(clippy::print_stdout, clippy::print_stderr, reason = "a benchmark is printed")]
 pub(super) fn run(arguments: &super::Arguments, root: &Path) -> Outcome {
     let temporary = tempfile::tempdir()?;
     let folder = arguments.scratch.as_deref().unwrap_or(temporary.path()).join("budget");
-    let (people, exhaust) =
-        (arguments.subscribers(), if arguments.exhaust { " --exhaust" } else { "" });
-    let again =
-        format!("cargo xtask bench --workload budget --subscribers {people}{exhaust} --json");
+    let people = arguments.subscribers();
+    let again = format!("cargo xtask bench --workload budget --subscribers {people} --json");
     let mut result = super::facts(root, "budget", &again)?;
     let operator = Operator { folder, program: optimised(root)? };
     eprintln!("simulating and loading");
@@ -62,25 +61,13 @@ pub(super) fn run(arguments: &super::Arguments, root: &Path) -> Outcome {
     for within in [None, Some("200"), Some("1000")] {
         for (name, sql) in QUESTIONS {
             operator.begin()?;
-            answers.push(operator.answer((name, sql), within, false)?);
+            answers.push(operator.answer((name, sql), within)?);
         }
-    }
-    eprintln!("releasing, and asking again");
-    operator.begin()?;
-    for product in ["presence", "web_audience"] {
-        operator.quorate(&["release", "run", product, "--period", PERIOD])?;
-    }
-    for question in &QUESTIONS[2..] {
-        answers.push(operator.answer(*question, None, true)?);
-    }
-    if arguments.exhaust {
-        eprintln!("asking until the reserve refuses");
-        result["exhausted"] = operator.exhaust()?;
     }
     fs::remove_dir_all(&operator.folder)?;
     (result["people"], result["answers"]) = (people.into(), answers.into());
     if arguments.json {
-        println!("{}", result.to_string().replace("{\"after", "\n{\"after"));
+        println!("{}", result.to_string().replace("},{", "},\n{"));
     } else {
         print!("{}", page::page(&[result]));
     }
@@ -115,7 +102,10 @@ impl Operator {
             "gb",
         ];
         self.quorate(&[&size[..], &ACTIVITY].concat())?;
-        self.quorate(&["init", text(&self.folder.join("instance/data"))?, "--fixed-prices"])?;
+        self.quorate(&["init", text(&self.folder.join("instance/data"))?])?;
+        // An operator states its size, by which the default accuracy is priced.
+        let policy = self.folder.join("instance/data/policy/policy.toml");
+        fs::write(&policy, format!("people = {people}\n{}", fs::read_to_string(&policy)?))?;
         self.quorate(&["ingest", text(&world.join("raw"))?, "--memory", MEMORY])?;
         fs::remove_dir_all(world)?;
         Ok(fs::rename(self.folder.join("instance"), self.folder.join("loaded"))?)
@@ -139,18 +129,18 @@ impl Operator {
     }
 
     /// The cost and the result of a question.
-    fn answer(
-        &self,
-        (name, sql): (&str, &str),
-        within: Option<&str>,
-        after_release: bool,
-    ) -> Found<Value> {
-        let mut answer = self.ask(sql, within)?;
+    fn answer(&self, (name, sql): (&str, &str), within: Option<&str>) -> Found<Value> {
+        let mut answer = match self.ask(sql, within) {
+            // It is expected to publish nothing, or costs more than the reserve.
+            Err(cause) if ["Q16", "L06"].iter().any(|code| cause.to_string().contains(code)) => {
+                return Ok(json!({ "question": name, "within": within, "refused": true }));
+            }
+            answer => answer?,
+        };
         let rows = answer["rows"].as_array().cloned().unwrap_or_default();
         let number = |row: &Value, name: &str| row[name].as_f64().unwrap_or(f64::NAN);
         let paid = answer["questions"][0].take();
         Ok(json!({
-            "after_release": after_release,
             "question": name,
             "within": within,
             "rho": paid["rho"],
@@ -159,46 +149,5 @@ impl Operator {
             "smallest": spread(&rows, |it| number(it, "n"))[0],
             "half_width": spread(&rows, |it| (number(it, "n_hi") - number(it, "n_lo")) / 2.0)[1],
         }))
-    }
-
-    /// How many of these conditions are answered for a charge, until the reserve refuses.
-    fn charged(
-        &self,
-        conditions: impl Iterator<Item = String>,
-        within: &str,
-    ) -> Found<(u32, bool)> {
-        let mut charged = 0;
-        for condition in conditions {
-            match self.ask(&format!("SELECT # FROM subscriber WHERE {condition}"), Some(within)) {
-                Ok(answer) => charged += u32::from(answer["questions"][0]["rho"] != "0"),
-                Err(cause) if cause.to_string().contains("L06") => return Ok((charged, true)),
-                Err(cause) => return Err(cause),
-            }
-        }
-        Ok((charged, false))
-    }
-
-    /// Questions about everybody until the reserve refuses; then, with an empty ledger, a thousand about one area.
-    fn exhaust(&self) -> Found<Value> {
-        // Two bands or more, and not all: one band would be answered with all the others.
-        let bands = (0_u8..127).filter(|it| it.count_ones() > 1).map(|bits| {
-            let own = (0..AGES.len()).filter(|at| bits >> at & 1 == 1).map(|at| AGES[at]);
-            format!("age_band IN ('{}')", own.collect::<Vec<_>>().join("', '"))
-        });
-        let with = |others: Vec<String>| {
-            let bands = bands.clone();
-            others
-                .into_iter()
-                .flat_map(move |other| bands.clone().map(move |it| format!("{it} AND {other}")))
-        };
-        self.begin()?;
-        let genders = ["IN ('F', 'M', 'X')", "<> 'F'", "<> 'M'", "<> 'X'", "= 'F'"];
-        let (national, refused) =
-            self.charged(with(genders.map(|it| format!("gender {it}")).into()), "500")?;
-        self.begin()?;
-        let districts = (2..=10).map(|it| format!("district IN ('LS1', 'LS{it}')"));
-        let (local, _) = self.charged(with(districts.collect()).take(1_000), "1000")?;
-        let strata = self.quorate(&["ledger", "budget"])?[0]["strata"].take();
-        Ok(json!({ "national": national, "refused": refused, "local": local, "strata": strata }))
     }
 }

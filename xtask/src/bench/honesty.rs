@@ -132,7 +132,7 @@ pub(super) fn run(arguments: &super::Arguments, root: &Path) -> Outcome {
         let folder = scratch.join(format!("honesty-{name}"));
         let world = World { name, folder: &folder, root, python: &python, program: &program };
         eprintln!("{name}: making and loading it");
-        world.load(people, real)?;
+        world.load(people, real, &[])?;
         let mut refused = BTreeSet::new();
         for draw in 1..=arguments.repeats {
             eprintln!("{name}: releasing and asking, {draw} of {}", arguments.repeats);
@@ -194,7 +194,7 @@ impl World<'_> {
         said(program.args(["--config", text(&config)?]).args(command).output()?)
     }
 
-    fn load(&self, people: u32, real: Option<&Path>) -> Outcome {
+    fn load(&self, people: u32, real: Option<&Path>, init_flags: &[&str]) -> Outcome {
         if self.folder.exists() {
             fs::remove_dir_all(self.folder)?;
         }
@@ -204,11 +204,12 @@ impl World<'_> {
         maker.arg(people.to_string()).arg(pack(self.root)).args(real);
         said(maker.output()?)?;
         let data = self.instance().join("data");
-        self.quorate(&["init", text(&data)?, "--fixed-prices"])?;
+        self.quorate(&[&["init", text(&data)?], init_flags].concat())?;
         for file in fs::read_dir(data.join("policy"))? {
             let file = file?.path();
             fs::write(&file, with_more_rho(&fs::read_to_string(&file)?)?)?;
         }
+        narrow(&data.join("policy/policy.toml"), people)?;
         if ["heavy", REAL].contains(&self.name) {
             let mapping = data.join("mapping/web.toml");
             fs::write(&mapping, fs::read_to_string(&mapping)? + SITES)?;
@@ -296,6 +297,20 @@ impl World<'_> {
 /// Public facts: sectors and sites.
 fn pack(root: &Path) -> PathBuf {
     root.join("crates/reference/pack")
+}
+
+/// Leaves the whole budget to the two products that are scored, and has every question measured at the full price.
+fn narrow(file: &Path, people: u32) -> Outcome {
+    let mut policy: toml::Table = toml::from_str(&fs::read_to_string(file)?)?;
+    policy.insert("people".to_owned(), people.into());
+    policy.remove("importance");
+    if let Some(toml::Value::Table(products)) = policy.get_mut("products") {
+        products.retain(|name, _| ["presence", "web_audience"].contains(&name));
+    }
+    if let Some(toml::Value::Table(questions)) = policy.get_mut("questions") {
+        questions.remove("within_percent");
+    }
+    Ok(fs::write(file, toml::to_string(&policy)?)?)
 }
 
 /// A policy file with each ρ [`MORE_RHO`] times what it was.

@@ -21,7 +21,7 @@ pub(super) fn of(runs: &Value) -> String {
 }
 
 /// Our figure over the other's, round by round.
-pub(super) fn ratio(ours: &Value, other: &Value, name: &str) -> String {
+fn ratio(ours: &Value, other: &Value, name: &str) -> String {
     let pairs = rounds(ours).iter().zip(rounds(other));
     let ratios: Vec<_> = pairs.map(|it| json!(figure(it.0, name) / figure(it.1, name))).collect();
     ranged(spread(&ratios, |it| it.as_f64().unwrap_or(f64::NAN)))

@@ -17,7 +17,7 @@ use serde_json::{Value, json};
 
 use super::{environment, machine, measured, said, text};
 use crate::Outcome;
-use crate::cargo::{cargo, optimised};
+use crate::cargo::{example, optimised};
 use tables::{Peer, TABLES, Table};
 
 /// What `utility` alone is told.
@@ -170,17 +170,7 @@ fn releases(
 
 /// Runs the kernel's program, which prints a line of JSON for each release.
 fn score(root: &Path, command: &[&str]) -> Result<Vec<Value>, Box<dyn std::error::Error>> {
-    let program = [
-        "run",
-        "--quiet",
-        "--profile=measure",
-        "--package",
-        "quorate-privacy",
-        "--example",
-        "utility",
-        "--",
-    ];
-    let lines = said(cargo(root).args(program).args(command).output()?)?;
+    let lines = said(example(root, "quorate-privacy", "utility").args(command).output()?)?;
     lines.lines().map(measured).collect()
 }
 

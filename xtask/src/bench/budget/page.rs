@@ -6,7 +6,7 @@ use std::path::Path;
 
 use serde_json::Value;
 
-use super::super::machine_text;
+use super::super::{machine_text, whole};
 use super::Found;
 use crate::Outcome;
 
@@ -24,14 +24,13 @@ Written by `cargo xtask bench --page` from the results in [bench](../bench). Do 
 
 The default policy reserves ρ = 0.0045 of each month's privacy budget for questions. The tables show what that buys for three
 simulated operators with customers all over Great Britain. Each entry is one noisy answer. LS is the postcode area of Leeds.
-They have fixed prices; under a new policy, [the default costs less](default-accuracy.md) for large groups.
 
-- *Accuracy* is what the question asked for (`quorate.within`). *After a release* means the default ρ, with the noise redistributed from small to
-  large groups using a release of the same day's data.
-- *Questions per month* is how many such questions the reserve pays for. Each postcode area has that many for questions about its own residents.
-- An entry has the number of published groups, the smallest published count, and the median half-width of the 95 % confidence intervals, in people. Near the
-  threshold, intervals are wider than requested. They may also be wider in tables by site or place, because ρ is set from an assumed number of table
-  cells per person, whereas the noise is scaled to the measured number.
+For example, `1,591 (from 273, ± 80); 9 a month` says that 1,591 groups were published, that the smallest had 273 people, and that the median 95 % interval was ± 80 people.
+The reserve pays for 9 such questions a month. Each postcode area has that many for questions about its own residents.
+
+- *Accuracy* is what the question asked for (`quorate.within`). [The default](default-accuracy.md) pays only for what its groups need, and refuses a question that is expected to publish nothing.
+- Nothing was released before. A question that a release answers is free.
+- Near the threshold, intervals are wider than requested. They may also be wider in tables by site or place, because the price assumes a number of table cells for each person, whereas the noise follows the measured number.
 
 One day was loaded, with two events and one page view per SIM. Over a full month people visit more sites and places, so tables by site or place would
 have larger groups and more noise than shown here.
@@ -56,19 +55,18 @@ pub(super) fn page(results: &[Value]) -> String {
         let Some(first) = columns.first().filter(|it| !it.is_empty()) else { continue };
         let _ = writeln!(
             text,
-            "\n**{name}**, {} groups:\n\n| accuracy | ρ | questions per month | {} |\n|---|---|---|{}",
-            whole(&first[0]["groups"]),
+            "\n**{name}**, {} groups:\n\n| accuracy | {} |\n|---|{}",
+            whole(columns.iter().flatten().find_map(|it| it.get("groups")).unwrap_or_default()),
             sizes.join(" | "),
             "---|".repeat(sizes.len())
         );
-        for row in first.iter().map(|it| price(it)) {
-            let found = columns.iter().map(|all| all.iter().find(|it| price(it) == row));
+        for row in first.iter().map(|it| accuracy(it)) {
+            let found = columns.iter().map(|all| all.iter().find(|it| accuracy(it) == row));
             let cells: Vec<_> =
                 found.map(|it| it.map(|it| outcome(it)).unwrap_or_default()).collect();
             let _ = writeln!(text, "| {row} | {} |", cells.join(" | "));
         }
     }
-    text.extend(results.iter().filter_map(|it| it.get("exhausted")).map(exhausted));
     text.push_str("\n## Commands\n\n");
     for result in results {
         let [commit, again] = ["commit", "again"].map(|it| result[it].as_str().unwrap_or_default());
@@ -82,51 +80,22 @@ fn answers<'of>(result: &'of Value, question: &str) -> Vec<&'of Value> {
     all.filter(|it| it["question"] == question).collect()
 }
 
-/// The accuracy of an answer, its ρ, and how many of them a month pays for.
-fn price(answer: &Value) -> String {
-    let accuracy = match answer["within"].as_str() {
-        Some(within) => format!("± {within}"),
-        None if answer["after_release"] == true => "after a release".to_owned(),
-        None => "default".to_owned(),
-    };
-    let rho = answer["rho"].as_str().unwrap_or_default();
-    let month = Value::from((RESERVE / rho.parse().unwrap_or(f64::NAN) + 1e-9).floor());
-    format!("{accuracy} | {rho} | {}", whole(&month))
+fn accuracy(answer: &Value) -> String {
+    answer["within"].as_str().map_or_else(|| "default".to_owned(), |within| format!("± {within}"))
 }
 
+/// What an answer published, and how many like it a month pays for.
 fn outcome(answer: &Value) -> String {
+    let Some(rho) = answer["rho"].as_str().and_then(|it| it.parse::<f64>().ok()) else {
+        return "refused".to_owned();
+    };
     if answer["published"] == 0 {
         return "none".to_owned();
     }
     let [published, smallest, half] =
         ["published", "smallest", "half_width"].map(|it| whole(&answer[it]));
-    format!("{published} (from {smallest}, ± {half})")
-}
-
-fn exhausted(found: &Value) -> String {
-    let end = if found["refused"] == true {
-        "the reserve refused the next"
-    } else {
-        "the reserve had not ended"
-    };
-    let spent = |area: &str| found["strata"][area].as_str().unwrap_or_default();
-    format!(
-        "\n{} different questions of ± 500 about everybody were answered and charged; {end}. With an empty ledger, {} questions of ± 1,000 about \
-         residents of LS cost that area ρ {}, and all other areas {}.\n",
-        whole(&found["national"]),
-        whole(&found["local"]),
-        spent("LS"),
-        spent("elsewhere")
-    )
-}
-
-/// A number with thousands separators; a dash for none.
-fn whole(number: &Value) -> String {
-    let Some(digits) = number.as_f64().map(|it| format!("{it:.0}")) else {
-        return "–".to_owned();
-    };
-    let groups = digits.as_bytes().rchunks(3).rev().map(String::from_utf8_lossy);
-    groups.collect::<Vec<_>>().join(",")
+    let month = whole(&(RESERVE / rho + 1e-9).floor().into());
+    format!("{published} (from {smallest}, ± {half}); {month} a month")
 }
 
 #[cfg(test)]

@@ -46,7 +46,7 @@ pub(in crate::bench) fn run(arguments: &Arguments, root: &Path) -> Outcome {
     for (name, _) in WORLDS.iter().filter(|it| it.0 != REAL && arguments.honesty.has(it.0)) {
         let folder = scratch.join(format!("first-month-{name}"));
         let world = World { name, folder: &folder, root, python: &python, program: &program };
-        world.load(arguments.subscribers.unwrap_or(PEOPLE), None)?;
+        world.load(arguments.subscribers.unwrap_or(PEOPLE), None, &["--fixed-prices"])?;
         for (way, change) in WAYS {
             (1..=arguments.repeats).try_for_each(|draw| release(&world, change, draw))?;
             println!("| {name} | {way} | {} |", cells(&world.score_with(&[])?, arguments.repeats));

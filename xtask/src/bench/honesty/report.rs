@@ -32,8 +32,7 @@ pub(super) const SIZES: [&str; 4] = ["50 to 200", "200 to 1,000", "1,000 to 10,0
 pub(super) fn of(result: &Value) -> String {
     let worlds = list(&result["worlds"]);
     let mut text = format!(
-        "{HEAD}\n## {} people a world and month\n\n{} draws under the default policy with ten times its ρ: noise beside these \
-         people is as it is by default beside three times as many. Commit {}, {}: `{}`\n\n",
+        "{HEAD}\n## {} people a world and month\n\n{} draws with ten times the default ρ. Commit {}, {}: `{}`\n\n",
         worlds
             .first()
             .map_or(&result["people"], |it| it.get("people").unwrap_or(&result["people"])),

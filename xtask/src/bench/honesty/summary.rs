@@ -29,15 +29,15 @@ Written by `cargo xtask bench --page` from the results in [bench](../bench). Do 
 
 A 95 % interval should contain the number of people before contribution bounding. This benchmark loads two months of a known population,
 releases `web_audience` and `presence`, asks questions, and compares every published number with DuckDB's count of the raw files.
-The policy has ten times the default ρ, so relative noise is that of three times as many people under the default policy.
-Errors of [inferring stays](place-accuracy.md) are not covered.
+The two products have the catalogue's tables and share ten times the default ρ. So small worlds publish many cells, and noise does not hide the error of bounding.
+Errors of [inferring stays](place-accuracy.md) are not covered; [the rehearsal](rehearsal.md) scores the whole catalogue at the default budget.
 ";
 
 const MISSES: &str = "
 ## Where it misses
 
-A row is one table, month and size of cell in one world. The targets are a coverage of 93 to 97 %, and a median relative error (bias) under 0.5 %
-from 1,000 people up. The world `few` shows the method's limit: noise hides its very active people, so their clipping is not corrected.
+A row is one table, month and size of cell in one world. A row misses if its coverage is clearly under 93 %, or if its median relative error (bias) exceeds 0.5 %
+in cells of 1,000 people or more. The world `few` shows the method's limit: noise hides its very active people, so their clipping is not corrected.
 ";
 
 /// Writes the page and its plot from the committed results.
@@ -115,7 +115,7 @@ fn plot(results: &[Value]) -> String {
         "<svg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 640 330' width='640' font-family='sans-serif' font-size='12' text-anchor='middle'>\n\
          <rect width='640' height='330' fill='white'/>\n\
          <rect x='60' y='{}' width='560' height='{}' fill='#e3efe3'/>\n\
-         <text x='340' y='20'>Coverage by row. The band is the target; large red dots miss in coverage or bias.</text>\n\
+         <text x='340' y='20'>Coverage by row. The band is 93 to 97 %; large red dots miss in coverage or bias.</text>\n\
          <text x='340' y='320'>intervals in the row</text>\n",
         down(97.0),
         down(93.0) - down(97.0)
