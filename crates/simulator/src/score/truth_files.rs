@@ -51,7 +51,11 @@ pub fn score_and_keep_truth(
         }
     };
     // Counting takes far longer than drawing the diaries again, so each half of the releases gets a thread.
-    let (first, second) = folders.split_at(folders.len().div_ceil(2));
+    // The folders of a series stay together.
+    let product = |at: usize| folders.get(at)?.file_name()?.to_str()?.split('-').next();
+    let middle =
+        (folders.len().div_ceil(2)..folders.len()).find(|at| product(*at) != product(at - 1));
+    let (first, second) = folders.split_at(middle.unwrap_or(folders.len()));
     let (first, second) = std::thread::scope(|scope| {
         let other = scope.spawn(|| scored(town, choices, second, &mut |_| ()));
         (
