@@ -22,7 +22,6 @@ use query::{Database, elements, headed, split};
 use tokio_postgres::fallible_iterator::FallibleIterator;
 use tokio_postgres::types::Kind;
 
-pub use self::session::IdleSessions;
 use self::session::Prepared;
 use super::connection::CROWDED;
 use crate::numeric::{exactly, marked};
@@ -78,7 +77,7 @@ pub async fn described(
         if let Some(Prepared { session, columns, parameters }) =
             Prepared::of(service, asker, sql).await?
         {
-            service.idle_sessions.keep(session);
+            session.leave(service);
             return Ok((columns, parameters.into_iter().map(|it| Some(kind(it))).collect()));
         }
     }

@@ -6,7 +6,6 @@
 //! hours by night, and 10 nights or half of the loaded ones. Proof: ../tally.md. Source: products §10.
 
 use std::cmp::Reverse;
-use std::ops::Range;
 
 use reference::Point;
 
@@ -18,8 +17,6 @@ use vault::stay::HOUR_STEPS;
 
 const NIGHTS_MIN: usize = 10;
 const WORKING_DAYS_MIN: usize = 2;
-pub(super) const WORKING_HOURS: Range<u8> = 9..17;
-pub(super) const AWAKE: Range<u8> = 7..20;
 
 /// A place that a person returns to.
 #[derive(Clone, Copy)]

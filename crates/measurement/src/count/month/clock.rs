@@ -3,8 +3,10 @@
 use std::ops::Range;
 
 use super::Day;
-use super::anchors::{AWAKE, WORKING_HOURS};
 use vault::stay::HOUR_STEPS;
+
+pub(super) const WORKING_HOURS: Range<u8> = 9..17;
+const AWAKE: Range<u8> = 7..20;
 
 /// What a trip leaves or goes to; the first that is true counts.
 #[derive(Clone, Copy)]

@@ -5,8 +5,8 @@
 
 use std::ops::Range;
 
-use super::anchors::{Anchors, Hours, WORKING_HOURS};
-use super::clock::Clock;
+use super::anchors::{Anchors, Hours};
+use super::clock::{Clock, WORKING_HOURS};
 use super::places::Places;
 use super::present::SeenHours;
 use super::visits::{Inference, Visit};

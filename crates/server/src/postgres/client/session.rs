@@ -4,10 +4,8 @@
 //! Guarantee: a session serves only one login with one set of settings, and is reset after each statement that ran. The relay
 //! checks login and agreement before every statement, as in any session. Source: PostgreSQL 16, DISCARD.
 
-use std::collections::BTreeMap;
 use std::io;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
-use std::time::{Duration, Instant};
+use std::sync::Arc;
 
 use arrow::datatypes::SchemaRef;
 use bytes::{Bytes, BytesMut};
@@ -39,37 +37,6 @@ use crate::service::{Asker, Service, Told};
 /// The number of rows in one batch.
 const PART: usize = 8_192;
 
-/// How long a session waits for the next statement.
-const IDLE_MAX: Duration = Duration::from_secs(10);
-
-/// The session that each user left last, and since when it waits.
-#[derive(Default)]
-pub struct IdleSessions(Mutex<BTreeMap<access::Name, (Instant, Session)>>);
-
-impl IdleSessions {
-    fn lock(&self) -> MutexGuard<'_, BTreeMap<access::Name, (Instant, Session)>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
-    fn take(&self, asker: &Asker) -> Option<Session> {
-        let (_, session) = self.lock().remove(&asker.user.name)?;
-        (session.asker == *asker).then_some(session)
-    }
-
-    /// Keeps a session in which nothing has run since its last reset.
-    pub(super) fn keep(&self, mut session: Session) {
-        session.notices.clear();
-        if session.is_ready && session.spent.is_none() {
-            self.lock().insert(session.asker.user.name.clone(), (Instant::now(), session));
-        }
-    }
-
-    /// Ends those that have waited long enough.
-    pub fn sweep(&self) {
-        self.lock().retain(|_, (since, _)| since.elapsed() < IDLE_MAX);
-    }
-}
-
 /// A statement that was parsed and has not run.
 pub(super) struct Prepared {
     pub session: Session,
@@ -85,7 +52,8 @@ impl Prepared {
         asker: &Asker,
         sql: &str,
     ) -> Result<Option<Self>, Wrong> {
-        if let Some(mut session) = service.idle_sessions.take(asker) {
+        let idle = service.idle_sessions.take::<Session>(&asker.user.name);
+        if let Some(mut session) = idle.filter(|it| it.asker == *asker) {
             let described = session.prepare(sql).await;
             // A changed agreement, for one, ends a session. Nothing is charged so far, so a new one may try again.
             if session.is_ready {
@@ -105,7 +73,7 @@ impl Prepared {
         match described {
             Ok((columns, parameters)) => Ok(Self { session, columns, parameters }),
             Err(refusal) => {
-                service.idle_sessions.keep(session);
+                session.leave(service);
                 Err(refusal)
             }
         }
@@ -115,7 +83,7 @@ impl Prepared {
     pub async fn rows(mut self, service: &'static Service, user: &str) -> Result<Told, Wrong> {
         let told = self.session.rows(self.columns, service, user).await?;
         if self.session.reset().await.is_ok() {
-            service.idle_sessions.keep(self.session);
+            self.session.leave(service);
         }
         Ok(told)
     }
@@ -190,6 +158,14 @@ impl Session {
             spent: None,
             failed: None,
         }))
+    }
+
+    /// Leaves it for the next statement; nothing has run in it since its last reset.
+    pub fn leave(mut self, service: &Service) {
+        self.notices.clear();
+        if self.is_ready && self.spent.is_none() {
+            service.idle_sessions.keep(self.asker.user.name.clone(), self);
+        }
     }
 
     async fn send(&mut self, series: &[u8]) -> io::Result<()> {
