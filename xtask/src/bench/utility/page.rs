@@ -29,7 +29,7 @@ Figures are means over the repeats; the result file has further scores.
 - *Published* is the share of cells with 50 people or more that appear. *Under 50* counts published smaller groups; only PipelineDP and Quorate have a floor.
 - *Error* is the mean relative error over cells of at least that size, where a hidden cell counts 1. *Bias* is the median over published cells.
 - *Coverage* is how often the 95 % interval contains the truth.
-- `L` and `hard=L` keep at most L cells of a person. L is the bound with the least error, which an operator would not know. Sites by age also use half
+- `L` and `hard=L` keep at most L cells of a person. L was chosen with a look at such data, which an operator could not have. Sites by age also use half
   of it, which may suit Laplace noise better.
 - `measured=K` is what releases do: they keep K cells, and spend 15 % of the budget to [measure the bound](design/contributions.md). That adds error, and keeps
   the coverage. `prior=K/M/N` adds lighter weights for cells above N people in an earlier release with bound M, whose cells have since changed by up to a half.
@@ -44,7 +44,7 @@ pub(super) fn page(result: &Value) -> String {
         |name: &str| result[name].as_str().map_or_else(|| result[name].to_string(), str::to_owned);
     let _ = writeln!(
         page,
-        "\nSimulated operator: {} SIMs, {} days, seed {}. {} repeats, commit {}, {}, {} cores, {}.",
+        "\nSimulated operator: {} SIMs, {} days, seed {}. Repeats: {}. Commit {}, {}, {} cores, {}.",
         of("subscribers"),
         of("days"),
         of("seed"),
@@ -58,7 +58,7 @@ pub(super) fn page(result: &Value) -> String {
         page.push_str(&of_table(table));
     }
     page.push_str(&settings(result));
-    page.push_str("\n## Command\n\n```console\n$ cargo xtask bench --workload utility --json [--real msweb_visits.csv.gz] > bench/utility.json\n$ cargo xtask bench --page\n```\n");
+    page.push_str("\n## Command\n\n```console\n$ cargo xtask bench --workload utility --subscribers SIMS --repeats N --json [--real msweb_visits.csv.gz] > bench/utility.json\n$ cargo xtask bench --page\n```\n");
     page
 }
 
