@@ -90,26 +90,27 @@ impl CellsPerPerson {
         people: &[u32],
         entropy: &mut dyn Entropy,
     ) -> Result<Spread, EntropyFailed> {
-        let sigma = self.noise.variance().to_f64().sqrt();
         let mut noisy = Vec::new();
         for class in NormClass::all(self.kept) {
             let exact = people.get(class.index()).copied().map_or(0, i64::from);
             let noise = self.noise.sample_for(exact.into(), entropy)?;
             noisy.push(display(exact.saturating_add(noise)));
         }
+        Ok(self.spread(noisy))
+    }
+
+    /// Tells the classes that have people from those that may be noise alone.
+    fn spread(&self, drawn: Vec<f64>) -> Spread {
         let Self { kept, aside, .. } = *self;
-        let mut spread =
-            Spread { kept, aside, drawn: noisy.clone(), people: noisy, sigma, sure: 1.0 };
-        let sure = spread.classes().filter(|it| it.1 >= SURE * sigma).last();
-        spread.sure = sure.map_or(1.0, |it| cells_of(it.0));
-        let seen =
-            spread.classes().map(
-                |(class, drawn)| {
-                    if drawn < spread.seen_from(class) * sigma { 0.0 } else { drawn }
-                },
-            );
+        let sigma = self.noise.variance().to_f64().sqrt();
+        let mut spread = Spread { kept, aside, people: drawn.clone(), drawn, sigma, sure: 1.0 };
+        let sure = spread.classes().filter(|(_, people)| *people >= SURE * sigma).last();
+        spread.sure = sure.map_or(1.0, |(class, _)| cells_of(class));
+        let seen = spread.classes().map(|(class, drawn)| {
+            if spread.stands_out(class) && !spread.is_stray(class) { drawn } else { 0.0 }
+        });
         spread.people = seen.collect();
-        Ok(spread)
+        spread
     }
 }
 
@@ -149,8 +150,7 @@ impl Spread {
                 (cells_of(class), lost, people)
             })
         };
-        // One standard deviation less than what is seen is mostly not seen: more of it, the more cells people have.
-        let hidden = || self.classes().map(|it| (self.seen_from(it.0) - 1.0) / (SEEN - 1.0));
+        let hidden = || NormClass::all(self.kept).map(|class| self.may_hide(class) / (SEEN - 1.0));
         let unseen = parts().zip(hidden()).map(|(it, more)| (it.1 * more).powi(2)).sum::<f64>();
         let unseen = (SEEN - 1.0) * self.sigma * unseen.sqrt();
         let all: f64 = parts().map(|(cells, _, people)| cells * people).sum();
@@ -219,6 +219,32 @@ impl Spread {
     fn seen_from(&self, class: NormClass) -> f64 {
         let larger = (cells_of(class) / self.sure).max(1.0);
         2.0_f64.mul_add(larger.ln(), SEEN * SEEN).sqrt()
+    }
+
+    fn stands_out(&self, class: NormClass) -> bool {
+        self.drawn[class.index()] >= self.seen_from(class) * self.sigma
+    }
+
+    /// Whether a class stands out all alone above the sure ones, and is not sure itself.
+    ///
+    /// A month draws some hundred empty classes, so now and then one reaches 4σ. If people have up to 24 cells, such a
+    /// draw at 96 would double the noise of a table, and could hide all of it. Real people spread over neighbouring classes.
+    fn is_stray(&self, class: NormClass) -> bool {
+        let is_next = |other: &NormClass| other.index().abs_diff(class.index()) == 1;
+        self.stands_out(class)
+            && cells_of(class) > self.sure
+            && self.drawn.iter().any(|people| *people >= SURE * self.sigma)
+            && !NormClass::all(self.kept).filter(is_next).any(|other| self.stands_out(other))
+    }
+
+    /// The people whom intervals allow for in a class that is taken for empty, in standard deviations.
+    fn may_hide(&self, class: NormClass) -> f64 {
+        if self.is_stray(class) {
+            self.drawn[class.index()] / self.sigma + 1.0
+        } else {
+            // One standard deviation less than what is seen is mostly not seen.
+            self.seen_from(class) - 1.0
+        }
     }
 
     fn classes(&self) -> impl Iterator<Item = (NormClass, f64)> + '_ {
@@ -333,6 +359,27 @@ mod tests {
         let nobody = spread(&[], "0.0001");
         assert_eq!(nobody.limit(0.005, 14.0, 500.0), CellLimit::ONE);
         assert!(nobody.clipping(CellLimit::ONE).high >= 1.0, "nothing is known then");
+    }
+
+    #[test]
+    fn a_stray_class_widens_the_allowance_and_leaves_the_limit() {
+        let kept = CellLimit::new(1_024).unwrap();
+        // σ = 53.5 people.
+        let measured = CellsPerPerson::new(kept, "0.0002".parse().unwrap()).unwrap();
+        let with = |heavy: &[(u64, f64)]| {
+            let mut drawn = vec![0.0; NormClass::all(kept).len()];
+            for (cells, people) in [(12, 9_000.0), (24, 3_000.0)].iter().chain(heavy) {
+                drawn[NormClass::of(cells << 24).index()] = *people;
+            }
+            let spread = measured.spread(drawn);
+            let limit = spread.least_limit(0.005);
+            (limit.cells(), spread.clipping(limit).people)
+        };
+        let ((_, usual), (limit, allowed)) = (with(&[]), with(&[(96, 250.0)]));
+        assert!(limit == 24 && allowed > usual + 10.0, "{limit} {usual} {allowed}");
+        assert_eq!(with(&[(96, 280.0)]).0, 96, "it is sure");
+        assert_eq!(with(&[(64, 250.0), (96, 250.0)]).0, 96, "it has a neighbour");
+        assert_eq!(with(&[(32, 250.0)]).0, 32, "it adjoins the others");
     }
 
     #[test]
