@@ -16,6 +16,7 @@ import subprocess
 import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
+from itertools import count, islice, repeat
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -25,6 +26,10 @@ from record import record
 
 POSTGRES, HTTP, FLIGHT = 21480, 21481, 21482
 REPEATS = 50
+# The kernel counts in hundredths of a second, so a quick statement is sent until it has taken this long.
+MEASURED_MS = 500
+# By then the server has copied a small released table into the user's PostgreSQL.
+WARM_UP = 16
 STATEMENTS = {
     "a stored answer": "SELECT gender, COUNT(*) FROM subscriber WHERE age_band <> '75+' GROUP BY 1",
     "a refusal": "SELECT subscriber_id FROM subscriber",
@@ -115,19 +120,27 @@ def clients(password: str, token: str) -> Iterator[dict[str, IsAnswered]]:
         yield {"PostgreSQL": over_postgresql, "HTTP": over_http, "Flight SQL": over_flight}
 
 
+def mean_ms(server: int, is_answered: IsAnswered, texts: Iterator[str], is_refused: bool) -> float:
+    before, sent = processor_ms(server), 0
+    while not sent or processor_ms(server) - before < MEASURED_MS:
+        for text in islice(texts, REPEATS):
+            if is_answered(text) == is_refused:
+                raise SystemExit(f"{text} had the wrong outcome")
+        sent += REPEATS
+    return round((processor_ms(server) - before) / sent, 2)
+
+
 def measure(server: int, protocols: dict[str, IsAnswered]) -> Iterator[dict[str, object]]:
+    numbers = count()
     for name, sql in STATEMENTS.items():
-        for number, (protocol, is_answered) in enumerate(protocols.items()):
+        for _ in range(WARM_UP):
+            protocols["PostgreSQL"](sql)
+        for protocol, is_answered in protocols.items():
             is_answered(sql)
-            is_answered(sql)
-            times = []
-            new_texts = [sql.replace(" FROM", f" AS n{number}_{it} FROM") for it in range(REPEATS)]
-            for texts in [sql] * REPEATS, new_texts:
-                before = processor_ms(server)
-                if any(is_answered(text) == (name == "a refusal") for text in texts):
-                    raise SystemExit(f"{name} over {protocol} had the wrong outcome")
-                times.append((processor_ms(server) - before) / REPEATS)
-            yield {"statement": name, "protocol": protocol, "repeated": times[0], "new text": times[1]}
+            new_texts = map(sql.replace(" FROM", " AS n{} FROM").format, numbers)
+            kinds: dict[str, Iterator[str]] = {"repeated": repeat(sql), "new text": new_texts}
+            times = {kind: mean_ms(server, is_answered, texts, name == "a refusal") for kind, texts in kinds.items()}
+            yield {"statement": name, "protocol": protocol, **times}
 
 
 def main() -> None:

@@ -15,6 +15,7 @@ mod counting;
 mod earlier;
 mod executor;
 mod extension;
+mod folder_listing;
 mod foreseen;
 mod grounded;
 mod incident;

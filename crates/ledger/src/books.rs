@@ -25,6 +25,8 @@ pub(crate) struct Books {
     pub decisions: Decisions,
     /// The series whose further days may be drawn.
     pub series: OpenSeries,
+    /// How many releases were withdrawn.
+    pub withdrawals: usize,
 }
 
 /// What one period allows, and what its people have paid.
@@ -228,6 +230,7 @@ impl Books {
         }
         self.open.remove(charge);
         self.decisions.withdraw(charge);
+        self.withdrawals += 1;
         Ok(())
     }
 

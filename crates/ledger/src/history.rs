@@ -111,6 +111,13 @@ impl History {
         &self.entries
     }
 
+    /// How many entries withdraw a release.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn withdrawals(&self) -> usize {
+        self.books.withdrawals
+    }
+
     /// Digest of the newest entry.
     #[must_use]
     pub fn head(&self) -> &str {

@@ -291,7 +291,7 @@ impl Service {
             role: postmasters::role(asker.user.name.as_str()),
             agreed: reader.agreed().clone(),
             session,
-            ledger: self.ledger_progress().await?,
+            ledger: self.ledger_progress()?,
         };
         // It is kept for all sessions of a user, whatever purpose each declares.
         let asker = Asker { purpose: String::new(), ..asker.clone() };

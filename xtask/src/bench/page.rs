@@ -79,7 +79,10 @@ fn loading(result: &Value) -> String {
 fn statement(times: &Value) -> String {
     let names =
         ["statement", "protocol"].map(|key| times[key].as_str().unwrap_or_default().to_owned());
-    row(names.into_iter().chain(["repeated", "new text"].map(|key| whole(&times[key]))))
+    row(names.into_iter().chain(
+        ["repeated", "new text"]
+            .map(|key| format!("{:.1}", times[key].as_f64().unwrap_or_default())),
+    ))
 }
 
 fn command(result: &Value) -> String {

@@ -3,7 +3,7 @@
 //! Every kind of reuse chooses among the answers that this module admits, and then compares its own tables and filters.
 //! Reads published answers and declared days alone. Source: privacy model §8 (order of answers).
 
-use std::collections::{BTreeSet, HashSet};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use error::Code;
@@ -13,6 +13,7 @@ use publication::dimension::Dimension;
 use publication::{Days, Filter, Manifest, View};
 
 use super::Run;
+use super::folder_listing::names_in;
 use super::published::{Folder, PublishedIndex};
 use error::Result;
 use planning::plan::PrivatePlan;
@@ -61,8 +62,7 @@ impl Run<'_> {
     /// A lost folder blocks no other answer.
     fn manifests(&self, folders: impl Iterator<Item = Folder>) -> Result<Stored> {
         // One listing tells which of thousands of folders are still there.
-        let listed = std::fs::read_dir(self.instance.answers_dir()).into_iter().flatten().flatten();
-        let present: HashSet<_> = listed.map(|entry| entry.file_name()).collect();
+        let present = names_in(&self.instance.answers_dir());
         let read = folders.map(|folder| {
             let (path, digest) = &folder;
             let is_present = path.file_name().is_some_and(|name| present.contains(name));

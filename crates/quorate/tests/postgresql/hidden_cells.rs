@@ -104,6 +104,14 @@ fn hidden_rows_are_stored_only_on_demand(serving: &Serving) {
         "{held:?}"
     );
     assert_eq!(ask(sample), ["0|0"]);
+
+    let (stored, streamed) =
+        ("SELECT pg_relation_size('residents') > 0, 0", serving.ask("tom", CELLS[0]));
+    assert_eq!(rows(&serving.ask("tom", stored)), ["f|0"]);
+    for _ in 0..16 {
+        assert_eq!(serving.ask("tom", CELLS[0]), streamed);
+    }
+    assert_eq!(rows(&serving.ask("tom", stored)), ["t|0"], "it is read often");
 }
 
 #[test]

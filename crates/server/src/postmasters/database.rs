@@ -26,6 +26,13 @@ const LEAVING: Duration = Duration::from_secs(1);
 const COPIED_OF_ONE: u64 = 50_000;
 const COPIED_OF_ALL: u64 = 300_000;
 
+/// The same for tables that are read often. A month of a whole country's residents fits.
+const COPIED_OF_ONE_READ_OFTEN: u64 = 300_000;
+const COPIED_OF_ALL_READ_OFTEN: u64 = 1_000_000;
+
+/// This many scans of a table cost about as much as a copy of it.
+const SCANS_FOR_A_COPY: u32 = 16;
+
 /// The most rows that are copied for statements that need it: about half of an instance's disk.
 const COPIED_MOST: u64 = 4_000_000;
 
@@ -274,12 +281,20 @@ impl PrivateDatabase {
 
     /// Changes the layout of a table, unless a transaction has read it.
     async fn lay_out(&mut self, name: &str, access: Access) -> Result<()> {
-        let table = self.tables.get_mut(name).filter(|it| match it.layout {
+        let Some((table, source)) = self.tables.get_mut(name).zip(self.feed.table(name)) else {
+            return Ok(());
+        };
+        table.statements = table.statements.wrapping_add(1);
+        // A copy that a transaction has prevented is tried again after as many statements.
+        let is_read_often = table.statements.is_multiple_of(SCANS_FOR_A_COPY);
+        let may_change = match table.layout {
             Layout::OneStream => true,
-            Layout::Streams => access != Access::Scan,
+            Layout::Streams => access != Access::Scan || is_read_often,
             Layout::Copied => false,
-        });
-        let Some((table, source)) = table.zip(self.feed.table(name)) else { return Ok(()) };
+        };
+        if !may_change {
+            return Ok(());
+        }
         let lock = format!("LOCK {} NOWAIT; SELECT", table.sql_name);
         if self.client.batch_execute(&lock).await.is_err() {
             return Ok(());
@@ -288,7 +303,11 @@ impl PrivateDatabase {
         let rows: u64 = months.values().map(|it| it.published.max(it.cells)).sum();
         let is_small = rows <= COPIED_OF_ONE && self.copied_rows + rows <= COPIED_OF_ALL;
         let is_copied = match access {
-            // Hidden cells are stored only for a statement that cannot do without.
+            Access::Scan if is_read_often => {
+                rows <= COPIED_OF_ONE_READ_OFTEN
+                    && self.copied_rows + rows <= COPIED_OF_ALL_READ_OFTEN
+            }
+            // Hidden cells take room, so a first look does not store them.
             Access::Scan => is_small && months.values().all(|it| it.cells == 0),
             Access::Unknown => is_small,
             Access::Rescan | Access::Sample => self.copied_rows + rows <= COPIED_MOST,

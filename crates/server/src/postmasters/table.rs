@@ -3,8 +3,8 @@
 //! It is an ordinary table with a key, as client programs expect. Its rows are those of foreign tables that inherit
 //! from it, and which the feed fills at each scan. It begins with one of them for all rows, which costs no loading.
 //! Once a statement names it, it gets one for each month, and for each level of the newest: PostgreSQL skips those
-//! that a condition excludes. A table is copied instead if it is small and has no hidden cells, or if a statement
-//! would scan it many times or sample it.
+//! that a condition excludes. A table is copied instead if it is small and has no hidden cells or is read often, or
+//! if a statement would scan it many times or sample it.
 //! Every layout returns the same rows. Source: PostgreSQL 15, 5.10 and 5.11.5.
 
 use std::collections::BTreeMap;
@@ -43,6 +43,8 @@ pub(super) struct PrivateTable {
     columns: SchemaRef,
     has_primary_key: bool,
     pub layout: Layout,
+    /// How many statements have named it.
+    pub statements: u32,
     /// The number of the stream of each slice.
     streams: BTreeMap<Slice, usize>,
     /// The version of each month, unless all are in one stream.
@@ -67,6 +69,7 @@ impl PrivateTable {
             columns: Arc::clone(&about.columns),
             has_primary_key: source.has_primary_key,
             layout,
+            statements: 0,
             streams: BTreeMap::new(),
             versions: BTreeMap::new(),
         };

@@ -4,7 +4,6 @@ use std::path::PathBuf;
 
 use engine::run::{Life, Notice};
 use error::Result;
-use ledger::Record;
 use register::{MANIFEST, PROOF, proof_of};
 
 use super::{Asker, Service, stopped, told_of_trail};
@@ -33,12 +32,9 @@ impl Service {
     }
 
     /// How far the ledger has come: a cache of released rows may be stale when this changes.
-    pub(crate) async fn ledger_progress(&'static self) -> Result<LedgerProgress> {
-        let history = tokio::task::spawn_blocking(|| self.run.history());
-        let history = history.await.map_err(|_| stopped())??;
-        let withdrawals =
-            history.entries().iter().filter(|it| matches!(it.record, Record::Withdrawal(_)));
-        Ok(LedgerProgress { entries: history.entries().len(), withdrawals: withdrawals.count() })
+    pub(crate) fn ledger_progress(&self) -> Result<LedgerProgress> {
+        let history = self.run.history()?;
+        Ok(LedgerProgress { entries: history.entries().len(), withdrawals: history.withdrawals() })
     }
 
     /// Records that a user receives a file: the ledger names the partner, and the audit log the user.

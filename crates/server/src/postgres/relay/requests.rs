@@ -240,14 +240,14 @@ impl Relay {
             self.service.follow(postmaster, &self.asker, &self.reader, self.process.0).await?;
         let refusal = self.prepare(kind, message).await?;
         // Without a turn it is like one that sleeps: whatever follows it needs a slot to compute.
-        let (now, waited) = (Instant::now(), turn.is_none());
+        let (now, computed, waited) = (Instant::now(), self.computed(), turn.is_none());
         self.asked().busy = Some(Busy {
             turn: turn.unwrap_or_else(|| limits.no_turn()),
             since: now,
             spoke: now,
             checked: now,
-            computed: self.computed(),
-            looked: self.computed(),
+            computed,
+            looked: computed,
             is_beside: waited,
             waited,
             asks: false,
