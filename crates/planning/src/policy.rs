@@ -27,6 +27,7 @@ pub mod prior;
 mod questions;
 mod relative;
 mod safeguards;
+mod shared_codes;
 mod within;
 
 use std::collections::BTreeSet;

@@ -29,7 +29,7 @@ pub const VISIT_TAIL_SECONDS: u32 = 30;
 ///
 /// The position of a site is its number in the vault. Each change of brand has a further number, after those of the
 /// sites, which the site's visits carry from that day on. So a number has one site, one category and one brand.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct SiteList {
     /// The sites, in the order of the list.
     pub sites: Vec<Site>,

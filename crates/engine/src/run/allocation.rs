@@ -3,14 +3,15 @@
 //! Reads the ledger, published releases, and which days and columns are loaded; never a row.
 
 use std::borrow::Cow;
+use std::cell::LazyCell;
 
 use error::{Code, Error, Kind, Result};
 use ledger::{History, State};
 use planning::policy::{Approval, Facts, Policy, ProductPolicy};
 use privacy::Budget;
 use publication::{Period, View};
-use vault::Vault;
 use vault::instance::Instance;
+use vault::{Snapshot, Vault};
 
 use super::allocation_basis::{AllocationBasis, manifest, size};
 use super::published::RESIDENTS;
@@ -116,6 +117,7 @@ pub(super) fn facts(
     let basis = AllocationBasis::of(instance, history, period)?;
     // A month that has not begun is expected to bring the data of the last one.
     let loaded = vault.periods()?.into_iter().filter(|it| *it <= period).max().unwrap_or(period);
+    let snapshot = LazyCell::new(|| vault.snapshot(loaded));
     for own in &policy.products {
         let name = own.product.name;
         let mut of_month =
@@ -156,7 +158,7 @@ pub(super) fn facts(
         let is_new = is_judged && !charged_before.contains(&name);
         if is_new
             && !facts.paid.contains(name)
-            && lacks((instance, policy, &vault), own, loaded)?.is_some()
+            && lacks((instance, policy, &vault), own, &snapshot)?.is_some()
         {
             facts.idle.insert(name);
         }
@@ -207,7 +209,7 @@ pub fn absence(
     {
         return Ok(None);
     }
-    if let Some(cause) = lacks((instance, policy, &vault), own, period)? {
+    if let Some(cause) = lacks((instance, policy, &vault), own, &vault.snapshot(period))? {
         return Ok(Some(cause.what().to_owned()));
     }
     let left = left_for_products(history, period, policy);
@@ -221,14 +223,15 @@ pub fn absence(
 fn lacks(
     (instance, policy, vault): (&Instance, &Policy, &Vault),
     own: &ProductPolicy,
-    period: Period,
+    snapshot: &Result<Snapshot>,
 ) -> Result<Option<Error>> {
-    let checked = vault.snapshot(period).and_then(|snapshot| {
-        let plan = policy.plan(own.product.name, &snapshot, None)?;
-        grounded::check(instance, &ProductPolicy { days: None, ..own.clone() }, (&plan, &snapshot))
+    let checked = snapshot.as_ref().map_err(Error::clone).and_then(|snapshot| {
+        let plan = policy.plan(own.product.name, snapshot, None)?;
+        grounded::check(instance, &ProductPolicy { days: None, ..own.clone() }, (&plan, snapshot))?;
+        Ok(snapshot.period)
     });
     // Loads of earlier versions name neither of these columns.
-    let has_countries = || {
+    let has_countries = |period: Period| {
         vault.attributes(period).is_none_or(|it| {
             it.contains("mcc") || !(it.contains("cell_id") || it.contains("latitude"))
         })
@@ -236,13 +239,13 @@ fn lacks(
     match checked {
         Err(cause) if cause.kind() == Kind::Fault => Err(cause),
         Err(cause) => Ok(Some(cause)),
-        Ok(()) if own.product.view == View::Outbound && !has_countries() => {
+        Ok(period) if own.product.view == View::Outbound && !has_countries(period) => {
             let what = format!(
                 "{} needs the column `mcc` of events, and no load of {period} had it",
                 own.product.name
             );
             Ok(Some(Error::input(Code::I53, what)))
         }
-        Ok(()) => Ok(None),
+        Ok(_) => Ok(None),
     }
 }

@@ -135,9 +135,15 @@ impl<'own> Lost<'own> {
         grid: Option<&'sheet Grid>,
     ) -> Outages {
         let keys = || sheet.keys.iter().copied().enumerate();
+        let is_affected = |service: &Service| !service.lost.is_empty() || !service.shut.is_empty();
         let places: Vec<_> = keys()
             .filter(|it| is_place(it.1))
-            .map(|(at, key)| (at, self.places(plan, key)))
+            .map(|(at, key)| {
+                let mut places = self.places(plan, key);
+                // Every cell is looked up here, and few places have an outage.
+                places.retain(|_, service| is_affected(service));
+                (at, places)
+            })
             .collect();
         let times: Vec<_> = keys().filter(|it| is_time(it.1)).collect();
         let (mut marks, mut hours, mut known) =
@@ -159,8 +165,7 @@ impl<'own> Lost<'own> {
             let others = confined.iter().enumerate().filter(|it| is_own(it.1.0));
             let all = named.chain(others.map(|(at, it)| ((at, None), &it.1)));
             let mut share = 0.0_f64;
-            for (place, service) in all.filter(|(_, it)| !it.lost.is_empty() || !it.shut.is_empty())
-            {
+            for (place, service) in all.filter(|(_, service)| is_affected(service)) {
                 let time: Vec<_> =
                     times.iter().filter_map(|(at, key)| Some((*key, label(*at)?))).collect();
                 let hours = hours.entry(time.clone()).or_insert_with(|| self.hours(plan, &time));

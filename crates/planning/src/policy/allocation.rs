@@ -18,10 +18,11 @@ use std::sync::Arc;
 use error::{Code, Error, Result};
 use privacy::{Budget, Delta, Rho};
 use publication::Period;
-use publication::dimension::{Codes, Dimension};
+use publication::dimension::Dimension;
 
 use super::clip::weighing;
 use super::margins::float;
+use super::shared_codes::shared_codes;
 use super::{MONTHS, Policy, ProductPolicy};
 use crate::plan::{Family, Subtraction, adds_up_with};
 use demand::Setting;
@@ -149,7 +150,7 @@ impl Policy {
         takes_part: &dyn Fn(&ProductPolicy) -> bool,
     ) {
         let pool = scaled(pool, SPARE_PARTS - 1, SPARE_PARTS);
-        let codes = Codes::new(&self.geography, &self.sites, &self.coverage);
+        let codes = shared_codes(&self.geography, &self.sites, &self.coverage);
         let known = facts.size.clone().or(self.people.map(Size::stated));
         let districts = codes.list(Dimension::District).labels().len();
         let supposed = Size { people: PEOPLE_A_DISTRICT * float(districts), ..Size::stated(0) };

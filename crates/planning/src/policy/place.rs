@@ -2,12 +2,14 @@
 
 use std::collections::BTreeMap;
 use std::path::Path;
+use std::sync::Arc;
 
 use error::Code;
 use publication::dimension::{Codes, Dimension};
 use publication::{Period, View};
 use reference::{Geography, SiteList};
 
+use super::shared_codes::shared_codes;
 use super::{PolicyText, ProductPolicy};
 use crate::plan::Family;
 use error::{Error, Result, choices};
@@ -166,14 +168,14 @@ impl ProductPolicy {
     /// sites, and with `any` where places are crossed with sites.
     pub(super) fn codes(
         &self,
-        (land, sites): (&Geography, &SiteList),
+        (land, sites): (&Arc<Geography>, &SiteList),
         coverage: &[String],
         period: Period,
     ) -> Codes {
         // The plan of a series must stay the same all month, also when a list of sites is loaded.
         let none = SiteList::of(Vec::new());
         let codes =
-            Codes::new(land, if self.product.is_series() { &none } else { sites }, coverage);
+            shared_codes(land, if self.product.is_series() { &none } else { sites }, coverage);
         let is_dated = self.families.iter().any(|it| it.rows.contains(&Dimension::Day));
         let codes = if is_dated { codes.with_days(period) } else { codes };
         let codes = if self.places.is_empty() {

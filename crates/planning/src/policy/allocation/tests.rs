@@ -344,8 +344,10 @@ fn a_long_list_of_sites_leaves_the_large_ones_their_price() {
     let long = catalogue(&[]).1.unwrap();
     let short = Policy { sites: long.sites.first(220), ..long.clone() };
     let price = |policy: &Policy| {
-        let sites =
-            Codes::new(&policy.geography, &policy.sites, &[]).list(Dimension::Site).labels().len();
+        let sites = shared_codes(&policy.geography, &policy.sites, &[])
+            .list(Dimension::Site)
+            .labels()
+            .len();
         let (cells, hidden) = (vec![8.0, 5.0, 4.0, 3.0, 2.0], float(sites) - 22.0);
         let shown = Shown { threshold: 700.0, limit: 6.0, hidden, cells, ..Shown::default() };
         let known = Known { tables: [("site".to_owned(), shown)].into(), size: None };
