@@ -208,6 +208,7 @@ pub fn count_all(
 }
 
 /// Counts as [`count_here`] does. Stays and trips are taken from the `shelf`, or else derived and put there.
+/// A calibration is taken from it if [`prepare`] has put it there.
 ///
 /// `check` is given the files of rows before they are read.
 ///
@@ -224,21 +225,22 @@ pub fn count_with(
         check(&settings.sources.paths.iter().map(PathBuf::as_path).collect::<Vec<_>>())?;
         only(pass((settings, &[key]), snapshot, (effort, begun), shelf)?)
     };
+    let is_calibration = counting == Counting::Thinning;
+    let recalling = (is_calibration || Derivation::of(plan).is_kept())
+        .then(|| Settings::recalling((plan, counting), snapshot));
     let recalling =
-        Derivation::of(plan).is_kept().then(|| Settings::recalling((plan, counting), snapshot));
-    let recalling = recalling.transpose()?.filter(|it| {
-        it.derived.len() == 1 && !it.reads_night_homes() && counting != Counting::Thinning
-    });
+        recalling.transpose()?.filter(|it| it.derived.len() == 1 && !it.reads_night_homes());
     if let Some(recalling) = &recalling {
-        // A cohort has days of its own.
+        // A cohort has days of its own, and a calibration is of all days.
         let of_cohort =
             recalling.counts.iter().flat_map(|it| &it.cohorts).any(|it| it.0.derived.is_some());
-        let asked = if of_cohort { Vec::new() } else { inputs::days_asked(plan)? };
+        let asked =
+            if of_cohort || is_calibration { Vec::new() } else { inputs::days_asked(plan)? };
         if let Ok(sealed) = count(recalling, Some(Use::Read(shelf, &asked))) {
             return Ok(sealed);
         }
     }
-    let has_room = recalling.is_some() && make_room(shelf, snapshot, 1);
+    let has_room = recalling.is_some() && !is_calibration && make_room(shelf, snapshot, 1);
     count(&Settings::of([(plan, counting)], snapshot)?, has_room.then_some(Use::Write(shelf)))
 }
 

@@ -27,7 +27,7 @@ use vault::clock::Clock;
 use vault::instance::Instance;
 use vault::keys::Today;
 
-use crate::command::{PROGRAM, code_hash_for, waiting};
+use crate::command::{PROGRAM, code_hash, code_hash_for, waiting};
 pub use step::Step;
 
 /// The exit code of a run after which something waits for an engineer: that of a failed check.
@@ -139,7 +139,10 @@ impl<'own> Night<'own> {
         self.purge(today);
         let mut status = None;
         if let (Mode::Act, Ok(run)) = (self.mode, &run) {
-            self.step("questions", |_| run.prepare_questions().map(|()| None));
+            // A question reads only what was prepared under its own program's digest.
+            self.step("questions", |_| {
+                release::again(run, &code_hash()?)?.prepare_questions().map(|()| None)
+            });
             self.step("status", |night| {
                 status = Some(Status::with(run, &night.journal)?);
                 Ok(None)

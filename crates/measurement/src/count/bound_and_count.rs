@@ -168,7 +168,12 @@ impl<'count> Counter<'count> {
 
     /// Counts the cells of those people of a block who are in every cohort.
     fn add(&mut self, block: &Block, derived: &Derived) {
-        let Self::Cells(cohorts, own) = self else { return };
+        let (cohorts, own) = match self {
+            Self::Cells(cohorts, own) => (cohorts, own),
+            Self::Thinning(feed, counters) => {
+                return add_recalled_vectors(feed, block, derived, counters);
+            }
+        };
         let (own, tally) = &mut **own;
         for (at, role) in derived.roles.iter().enumerate() {
             if !role.is_in(own.feed.view) {
@@ -203,6 +208,16 @@ impl<'count> Counter<'count> {
         match self {
             Self::Cells(_, own) => own.1.into_counters(),
             Self::Thinning(_, counters) => counters,
+        }
+    }
+}
+
+/// Adds the people of a block to a calibration that reads the shelf. Any other gets them while their months are inferred.
+fn add_recalled_vectors(feed: &Feed, block: &Block, derived: &Derived, counters: &mut Counters) {
+    let Some(list) = feed.derived else { return };
+    for (at, role) in derived.roles.iter().enumerate() {
+        if *role == Role::Customer && feed.spec.admits(block.people[at]) {
+            thinning::add(thinning::of_rows(derived.lists[list].of(at)), counters);
         }
     }
 }
@@ -278,7 +293,10 @@ fn derive(
             list.push(|rows| {
                 let (first, earlier) = (rows.len(), homes.map(|it| block.lists[it].of(at)));
                 if role.is_in(deriver.view) {
-                    lived.append(deriver, earlier.unwrap_or_default(), rows);
+                    match deriver.day_of_thinning() {
+                        Some(day) => thinning::append_rows(&mut lived, day, rows),
+                        None => lived.append(deriver, earlier.unwrap_or_default(), rows),
+                    }
                 }
                 if let Role::Guest(country) = role {
                     let country = DerivedRow::default().with(Dimension::Mcc, country);

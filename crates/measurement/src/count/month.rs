@@ -214,10 +214,12 @@ enum RowForm {
     Kilometres,
     /// The full hours of non-residents' stays.
     Footfall,
-    /// Present people without dates, whose silent hours follow their other days.
+    /// Present people without dates, whose silent hours follow their other days. A row's amount is its days.
     AverageDay,
     /// Present people by date, with a bit for each hour that any table reads.
     AtHours(u32),
+    /// No rows of a view, but the coordinates of the person's vectors in a calibration.
+    Thinning,
 }
 
 /// How the rows of a view follow from a month.
@@ -264,6 +266,11 @@ impl Derivation {
         })
     }
 
+    /// That of a calibration which is kept on the shelf.
+    pub fn of_thinning() -> Self {
+        Self { view: View::Stay, form: RowForm::Thinning, zones: Zones::default() }
+    }
+
     /// Whether its rows are worth keeping: they are few, each has a day, and they are the same for everybody who asks.
     #[must_use]
     pub fn is_kept(&self) -> bool {
@@ -289,13 +296,20 @@ pub struct Deriver {
     ground: Ground,
 }
 
+impl Deriver {
+    /// If it stands for a calibration, the day that its rows are filed under: the first loaded one.
+    pub fn day_of_thinning(&self) -> Option<u8> {
+        self.ground.days.first().filter(|_| self.form == RowForm::Thinning).map(|day| day.number)
+    }
+}
+
 /// Infers the month of one person after another; its lists are only room, and are emptied for each.
 pub struct Month {
     ground: Arc<Ground>,
     timeline: Timeline,
     /// Masts or districts, each with a number of steps.
     tally: Vec<(u32, u32)>,
-    /// The habits and the packed stays that follow from the timeline; empty until they are needed.
+    /// The habits, packed stays and packed trips that follow from the timeline; empty until they are needed.
     habits: Vec<Habit>,
     stays: Vec<u64>,
     trips: Vec<u64>,
@@ -337,9 +351,16 @@ impl Month {
         }
     }
 
+    fn find_trips(&mut self, anchors: Anchors) {
+        if self.trips.is_empty() {
+            let life = rows::Life { pieces: &self.timeline.pieces, anchors, ground: &self.ground };
+            self.trips.extend(life.trips().map(DerivedRow::pack));
+        }
+    }
+
     /// The month of a person with these stored rows of each loaded day.
     pub const fn of<'own>(&'own mut self, person: Person, days: Days<'own>) -> Lived<'own> {
-        Lived { month: self, person, days, inferred: None }
+        Lived { month: self, person, days, inferred: None, spells: 0.0 }
     }
 }
 
@@ -353,6 +374,7 @@ pub struct Lived<'own> {
     days: Days<'own>,
     /// What the timeline holds: whether it is of the thinned half, and what was found.
     inferred: Option<(bool, Anchors, Seen)>,
+    spells: f64,
 }
 
 impl Lived<'_> {
@@ -360,17 +382,21 @@ impl Lived<'_> {
         if let Some((_, anchors, seen)) = self.inferred.filter(|it| it.0 == is_thinned) {
             return (anchors, seen);
         }
-        let Month { ground, timeline, habits, stays, .. } = &mut *self.month;
+        let Month { ground, timeline, habits, stays, trips, .. } = &mut *self.month;
         habits.clear();
+        trips.clear();
         stays.clear();
         let (anchors, seen) = timeline.infer(self.person, (self.days, is_thinned), ground);
         self.inferred = Some((is_thinned, anchors, seen));
+        if !is_thinned {
+            self.spells = seen.spells;
+        }
         (anchors, seen)
     }
 
-    /// The spells of an average day, as the last rows were inferred from; none if none were.
-    pub fn spells(&self) -> f64 {
-        self.inferred.map_or(0.0, |it| it.2.spells)
+    /// The spells of an average day, without thinning; none if no rows were inferred.
+    pub const fn spells(&self) -> f64 {
+        self.spells
     }
 
     /// The position of the night home's sector, or one beyond all sectors.
@@ -387,17 +413,18 @@ impl Lived<'_> {
     pub fn trips_and_stays(&mut self, is_thinned: bool) -> ([&[u64]; 2], Seen) {
         let (anchors, seen) = self.infer(is_thinned);
         self.month.find_stays(anchors);
-        let Month { ground, timeline, trips, stays, .. } = &mut *self.month;
-        let life = rows::Life { pieces: &timeline.pieces, anchors, ground };
-        trips.clear();
-        trips.extend(life.trips().map(DerivedRow::pack));
-        ([trips, stays], seen)
+        self.month.find_trips(anchors);
+        ([&self.month.trips, &self.month.stays], seen)
     }
 
     /// Appends the packed rows of a view; that of migration needs the packed homes of `earlier` months.
     pub fn append(&mut self, of: &Deriver, earlier: &[u64], rows: &mut Vec<u64>) {
         let ground = &of.ground;
         if of.is_of_journeys {
+            let is_abroad = |it: &StayRow| it.segment.country().is_some();
+            if of.view == View::Outbound && !self.days.iter().any(|day| day.iter().any(is_abroad)) {
+                return;
+            }
             let segments = ground.days.iter().zip(self.days).flat_map(|(day, own)| {
                 own.iter().filter(|it| !it.is_thinned).map(|it| (*day, it.segment))
             });
@@ -414,9 +441,10 @@ impl Lived<'_> {
             View::Present => self.month.find_habits(anchors),
             View::Stay if of.form == RowForm::Footfall => self.month.find_habits(anchors),
             View::Stay => self.month.find_stays(anchors),
+            View::Routine => self.month.find_trips(anchors),
             _ => {}
         }
-        let Month { timeline, tally, habits, stays, .. } = &mut *self.month;
+        let Month { timeline, tally, habits, stays, trips, .. } = &mut *self.month;
         let life = rows::Life { pieces: &timeline.pieces, anchors, ground };
         match of.view {
             View::Present => {
@@ -427,6 +455,7 @@ impl Lived<'_> {
                     let grid = HourGrid::of(&rows[first..], &timeline.seen_hours(ground));
                     grid.impute_silent_hours(&mut rows[first..], self.person.token);
                     grid.add_unseen_visitors(rows, first, self.person.token);
+                    present::join_days(rows, first);
                 }
             }
             View::Migration => {
@@ -445,7 +474,7 @@ impl Lived<'_> {
             View::Trip if of.form == RowForm::Kilometres => rows.extend(life.trips_in_kilometres()),
             View::Trip => life.append_trips(rows),
             View::ZonePresence => life.in_zones(tally, |_, row| rows.push(row.pack())),
-            View::Routine => rows.extend(life.routine(seen.spells).map(DerivedRow::pack)),
+            View::Routine => rows.extend(life.routine(trips, seen.spells).map(DerivedRow::pack)),
             // The other views are not made of this month's stays alone.
             _ => {}
         }

@@ -106,14 +106,16 @@ impl Settings {
         Self { is_recalled: true, ..Self::default() }.with([plan], snapshot)
     }
 
-    /// Those of a pass that derives stays and trips, and counts nothing.
+    /// Those of a pass that derives stays, trips and the vectors of a calibration, and counts nothing.
     ///
     /// # Errors
     /// `F10` when the masts cannot be read.
     pub fn deriving(snapshot: &Snapshot) -> Result<Self> {
         let mut sources = Sources::default();
         sources.add(&inputs::of_stays(snapshot, false), &super::withheld::WithheldTables::new());
-        let derived = Derivation::of_stays_and_trips().map(|derivation| (derivation, None)).into();
+        let [stays, trips] = Derivation::of_stays_and_trips();
+        let derived =
+            [stays, trips, Derivation::of_thinning()].map(|derivation| (derivation, None)).into();
         Ok(Self {
             sources,
             derived,
@@ -176,6 +178,8 @@ impl Settings {
             spec = spec.weighted(view, constants).with_working_days(working_days);
             let own = (Derivation::of(plan), (view == View::Migration).then_some(stored));
             derived = view.is_of_stays().then(|| shared(&mut self.derived, own));
+        } else if self.is_recalled {
+            derived = Some(shared(&mut self.derived, (Derivation::of_thinning(), None)));
         }
         Ok(Feed {
             spec,

@@ -285,6 +285,10 @@ impl FamilySpec {
         let (rows, mut measures) = (RowMap::of(plan, family)?, Vec::new());
         let marginal = |it| MarginalSpec::of((plan, family, it), attributes, &mut measures);
         let marginals = family.marginals.iter().map(marginal).collect::<Result<_>>()?;
+        if plan.view == View::Present {
+            // These rows carry their number of days where others carry minutes.
+            measures.fill(Measure::Minutes);
+        }
         let quality = family.quality.as_ref();
         Ok(Self {
             rows,

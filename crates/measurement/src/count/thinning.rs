@@ -4,10 +4,11 @@
 //! Guarantee: a person's vectors depend on that person's rows alone. Proof: tally.md. Source: products §10.
 
 use privacy::ClippedVector;
-use publication::dimension::Dimension;
+use publication::dimension::{Dimension, Role};
 
 use super::counters::{Counters, Counts};
-use super::derived_row::{bits, take};
+use super::derived_row::{DerivedRow, bits, take};
+use super::layout::place;
 use super::month::Lived;
 use super::weighting::{Constants, GROUPS, UNSEEN_UNITS, group, unseen, whole};
 use vault::stay::SPELLS_MAX;
@@ -91,7 +92,34 @@ pub(super) fn vectors(month: &mut Lived<'_>) -> Option<impl Iterator<Item = i32>
 
 /// Adds the vectors of a person to the counters.
 pub(super) fn add(vectors: impl Iterator<Item = i32>, counters: &mut Counters) {
-    for (cell, value) in (0..).zip(vectors) {
+    for (cell, value) in (0..).zip(vectors).filter(|(_, value)| *value != 0) {
         counters.tables[0].add_amount((value < 0).into(), cell, value.unsigned_abs().into());
     }
+}
+
+/// Where a row on the shelf has the number of a coordinate, and its value; no value exceeds its vector's norm.
+const NUMBER: Role = Role::Origin;
+const VALUE: Role = Role::Destination;
+const _: () = assert!(NORMS[0] < 1 << 15 && NORMS[1] < 1 << 15);
+
+/// Appends a packed row of `day` for each coordinate of a person's vectors that is not zero.
+pub(super) fn append_rows(month: &mut Lived<'_>, day: u8, rows: &mut Vec<u64>) {
+    let coordinates = (0_u16..).zip(vectors(month).into_iter().flatten());
+    for (number, value) in coordinates.filter(|(_, value)| *value != 0) {
+        let value = i16::try_from(value).unwrap_or_default().cast_unsigned();
+        let row = DerivedRow::default().with(Dimension::Day, day);
+        rows.push(row.at(NUMBER, number).at(VALUE, value).pack());
+    }
+}
+
+/// The vectors that [`append_rows`] made these rows of.
+pub(super) fn of_rows(rows: &[u64]) -> impl Iterator<Item = i32> {
+    let mut coordinates = [0; COORDINATES];
+    for &row in rows {
+        let value = u16::try_from(take(row, &place(VALUE))).unwrap_or_default();
+        if let Some(coordinate) = coordinates.get_mut(take(row, &place(NUMBER))) {
+            *coordinate = value.cast_signed().into();
+        }
+    }
+    coordinates.into_iter()
 }

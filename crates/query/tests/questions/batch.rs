@@ -214,6 +214,36 @@ fn derived_stays_count_as_the_month_does_and_damaged_ones_are_derived_again() {
 }
 
 #[test]
+fn a_prepared_month_calibrates_and_weighs_as_its_stays_do_without_later_objectors() {
+    let operator = Operator::copy(&super::inference::SILENT.0.instance);
+    let (key, effort) = (BoundingKey::from_bytes([1; 16]), Effort::of(1, None));
+    let vault = Vault::open(&operator.instance).unwrap();
+    let shelf = Shelf::of(&vault, october(), "test").unwrap().unwrap();
+    measurement::count::prepare(&shelf, &vault.snapshot(october()).unwrap(), 1, &|_| Ok(()))
+        .unwrap();
+    let ids: Vec<String> = (0..500).map(|it| format!("silent-{it:06}")).collect();
+    leave_out(&operator.instance, &ids.join("\n"), Request::Object, &SystemClock).unwrap();
+    let snapshot = Vault::open(&operator.instance).unwrap().snapshot(october()).unwrap();
+    let reads_no_day = |files: &[&Path]| {
+        assert!(files.is_empty(), "{files:?}");
+        Ok(())
+    };
+    let trips = "SELECT COUNT(*) FROM trip";
+    let of_gender =
+        |gender| format!("{trips} JOIN subscriber USING (subscriber_id) WHERE gender = '{gender}'");
+    for sql in [format!("{trips} WHERE day = '2026-10-07'"), of_gender("F"), of_gender("M")] {
+        let plan =
+            operator.in_session(|it| it.decide(&sql).unwrap().plans().next().unwrap().clone());
+        for how in [Counting::Thinning, Counting::Cells(Constants::PRIOR)] {
+            let recalled =
+                count_with(&shelf, (&plan, how, key), (&snapshot, &effort), &reads_no_day);
+            let inferred = count_here((&plan, how), &snapshot, key, (1, None));
+            assert!(recalled.unwrap().equals(&inferred.unwrap()), "{sql}");
+        }
+    }
+}
+
+#[test]
 fn derived_stays_are_encrypted_follow_objections_and_lose_only_the_erased() {
     let mut operator = Operator::copy(&super::inference::SILENT.0.instance);
     operator.policy.questions.rho = "0.04".parse().unwrap();
@@ -228,7 +258,7 @@ fn derived_stays_are_encrypted_follow_objections_and_lose_only_the_erased() {
         shelved(&operator).into_iter().map(|it| (fs::read(&it).unwrap(), it)).collect()
     };
     let prepared = written();
-    assert!(prepared.len() == 10 && prepared.iter().all(|(bytes, _)| bytes.starts_with(b"QENC1")));
+    assert!(prepared.len() == 15 && prepared.iter().all(|(bytes, _)| bytes.starts_with(b"QENC1")));
     assert!(
         shelved(&operator).iter().all(|it| vault::keys::Kept::of(it) == vault::keys::Kept::Stays)
     );
@@ -241,14 +271,17 @@ fn derived_stays_are_encrypted_follow_objections_and_lose_only_the_erased() {
 
     leave_out(&operator.instance, "silent-000777", Request::Erase, &SystemClock).unwrap();
     let (copied, vault) = (written(), Vault::open(&operator.instance).unwrap());
-    assert!(copied.len() == 10 && prepared.iter().all(|(_, file)| !file.exists()));
+    assert!(copied.len() == 15 && prepared.iter().all(|(_, file)| !file.exists()));
     let (gone, keys) =
         (vault.snapshot(october()).unwrap().excluded, vault.stay_key(october()).unwrap().unwrap());
     assert_eq!(gone.len(), 501);
+    let mut filled = 0;
     for file in shelved(&operator) {
         let persons = vault::table::Table::new(file, keys.clone()).persons().unwrap();
-        assert!(!persons.is_empty() && persons.iter().all(|it| gone.binary_search(it).is_err()));
+        assert!(persons.iter().all(|it| gone.binary_search(it).is_err()));
+        filled += usize::from(!persons.is_empty());
     }
+    assert_eq!(filled, 11, "stays and trips of five days, and one calibration");
     assert!((950..1_050).contains(&people("08")));
     assert!(written() == copied, "nothing was derived again");
 }

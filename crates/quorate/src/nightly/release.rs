@@ -145,7 +145,7 @@ impl Night<'_> {
 }
 
 /// Another run like this one, for the program with this digest.
-fn again<'run>(run: &Run<'run>, digest: &'run str) -> Result<Run<'run>> {
+pub(super) fn again<'run>(run: &Run<'run>, digest: &'run str) -> Result<Run<'run>> {
     let own = Run::new(run.instance, run.policy, Program { name: PROGRAM, digest })?;
     Ok(Run { clock: run.clock, waiting: run.waiting, pace: run.pace, ..own })
 }

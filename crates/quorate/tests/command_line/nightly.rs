@@ -41,6 +41,26 @@ fn before_a_full_night() -> World {
     world
 }
 
+#[test]
+fn the_first_question_of_the_morning_reads_what_the_night_has_prepared() {
+    let world = World::new();
+    let day = Timestamp::now().in_tz("Europe/London").unwrap().date() - 2.days();
+    let town =
+        format!("simulate --dir town --first-day {day} --days 1 --subscribers 1000 --pages 0");
+    for words in [&town, "init data --source town/raw", &RUN.join(" ")] {
+        let output = world.run(&words.split(' ').collect::<Vec<_>>());
+        assert!(output.status.success(), "{output:?}");
+    }
+    let shelf = world.path(&format!("data/vault/{}/derived/stay", day.strftime("%Y-%m")));
+    let tables = || -> BTreeMap<_, _> {
+        let files = fs::read_dir(&shelf).unwrap().map(|it| it.unwrap().path());
+        files.map(|file| (file.clone(), fs::read(file).unwrap())).collect()
+    };
+    let prepared = tables();
+    world.data(&["query", "SELECT COUNT(*) FROM trip"]);
+    assert!(!prepared.is_empty() && tables() == prepared, "trips were derived again");
+}
+
 /// Answers OTLP requests until one holds the span of the run, and returns their bodies.
 fn collect(listener: &TcpListener) -> Vec<u8> {
     let mut all = Vec::new();

@@ -98,9 +98,7 @@ impl Shelf {
     /// As [`Vault::stay_key`].
     pub fn of(vault: &Vault, period: Period, program: &str) -> Result<Option<Self>> {
         let folder = vault.folder.join(folder_of(&period));
-        // Only a policy that asks for evidence has the program's digest computed, so its size stands in for it.
-        let size = std::env::current_exe().and_then(fs::metadata).map(|file| file.len()).ok();
-        let program = digest(format!("{program} {} {size:?}", Inference::METHOD).as_bytes());
+        let program = digest(format!("{program} {}", Inference::METHOD).as_bytes());
         let state = format!("{}-{program}", state_of(&vault.manifest, &vault.record(period)));
         Ok(vault.stay_key(period)?.map(|keys| Self { folder, state, keys }))
     }

@@ -2,7 +2,7 @@
 //!
 //! An hour counts for the home 16 times from 20:00 to 07:00, else 4 times on a free day and once on a working day; and
 //! twice that if the place's mast serves the address. The workplace is the other place with most hours from 09:00 to
-//! 17:00 on working days, if it has two days and three tenths of all such hours. A home is firm if it has half of the
+//! 17:00 on working days, if it has two days and a third of all such hours. A home is firm if it has half of the
 //! hours by night, and 10 nights or half of the loaded ones. Proof: ../tally.md. Source: products §10.
 
 use std::cmp::Reverse;
@@ -109,9 +109,10 @@ impl Anchors {
         let working_days = ground.days.iter().filter(|it| !it.is_free).count();
         let work =
             seen().filter(|it| Some(*it) != home).min_by_key(|it| Reverse(hours[*it].at_work));
+        // A commuter spends 30 % of the time there. A brief sighting counts for a whole hour, so a little more is asked.
         let work = work.filter(|it| {
             has(hours[*it].working_days, working_days.clamp(1, WORKING_DAYS_MIN))
-                && 10 * hours[*it].at_work >= 3 * all(|it| it.at_work)
+                && 3 * hours[*it].at_work >= all(|it| it.at_work)
         });
         let is_firm = home.is_some_and(|it| {
             has(hours[it].nights, NIGHTS_MIN.min(ground.days.len().div_ceil(2)))

@@ -87,13 +87,10 @@ pub(super) fn inbound(
 
 /// Appends a packed row for each journey of a customer abroad, with its main country.
 pub(super) fn outbound(
-    segments: impl Iterator<Item = (Day, Segment)> + Clone,
+    segments: impl Iterator<Item = (Day, Segment)>,
     tally: &mut Vec<(u32, u32)>,
     rows: &mut Vec<u64>,
 ) {
-    if segments.clone().all(|(_, segment)| segment.country().is_none()) {
-        return;
-    }
     let span = |(day, it): (Day, Segment)| {
         Span::new(day, [it.start, it.end()], it.country(), it.country().is_some())
     };

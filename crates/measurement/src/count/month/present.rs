@@ -11,7 +11,7 @@ use vault::stay::HOUR_STEPS;
 
 use super::rows::{Habit, Life, row_of};
 use crate::count::derived_row::{DerivedRow, VISITOR, WORKER, time};
-use crate::count::layout::{HOUR, part};
+use crate::count::layout::{AMOUNT, HOUR, mask, part};
 
 /// The hours at which a silence says nothing about where somebody is. At night, a silent phone is mostly at home.
 const ACTIVE_HOURS: RangeInclusive<usize> = 9..=22;
@@ -122,6 +122,27 @@ impl HourGrid {
             }
         }
     }
+}
+
+/// Joins a person's rows from `first` on that differ only in their day; the amount of a row becomes its number of days.
+///
+/// Somebody at home at 03:00 on 20 weekdays has one row of 20. A month has some 700 rows and a tenth as many different ones, and
+/// every table would read them all.
+pub fn join_days(rows: &mut Vec<u64>, first: usize) {
+    // Where the last row of each hash went. Two that collide stay apart, and their amounts still add up.
+    let (mut positions, mut joined) = ([first; 256], first);
+    for at in first..rows.len() {
+        let row = DerivedRow::unpack(rows[at]).with(Dimension::Day, 0_u8).pack();
+        let position =
+            &mut positions[usize::from(row.wrapping_mul(0x9E37_79B9_7F4A_7C15).to_be_bytes()[0])];
+        if *position < joined && rows[*position] & !mask(&AMOUNT) == row {
+            rows[*position] += 1;
+        } else {
+            (*position, rows[joined]) = (joined, row + 1);
+            joined += 1;
+        }
+    }
+    rows.truncate(joined);
 }
 
 impl Life<'_> {

@@ -182,7 +182,12 @@ impl Life<'_> {
             Some((u32::from(own.district) << 16 | u32::from(own.lad), u32::from(it.sector.short)))
         };
         places.clear();
-        places.extend(self.all_stays().filter_map(place));
+        // Most stays repeat a recent sector, and need not be sorted.
+        let mut recent = [Spot::NONE; 16];
+        let is_new = |stay: &&Piece| {
+            std::mem::replace(&mut recent[stay.sector.position() % 16], stay.sector) != stay.sector
+        };
+        places.extend(self.all_stays().filter(is_new).filter_map(place));
         places.sort_unstable();
         places.dedup_by_key(|it| it.0);
         let sectors = || places.iter().take(PAIRED_MAX).filter_map(|it| u16::try_from(it.1).ok());
@@ -270,14 +275,14 @@ impl Life<'_> {
         Some(row.adding(from.gap_to(to)?.saturating_mul(STEP_MINUTES)))
     }
 
-    /// The row of the month's attributes of somebody with so many spells a day; none for a person without a stay.
-    pub fn routine(&self, spells: f64) -> Option<DerivedRow> {
+    /// The row of the month's attributes of somebody with these packed trips and so many spells a day; none for a person without a stay.
+    pub fn routine(&self, trips: &[u64], spells: f64) -> Option<DerivedRow> {
         self.all_stays().next()?;
         let days = |pieces: &mut dyn Iterator<Item = &Piece>| {
             f64::from(pieces.fold(0_u32, |all, it| all | 1 << it.day.number).count_ones())
         };
         let away = days(&mut self.all_stays().filter(|it| !self.anchors.is_home(it, self.ground)));
-        let trips = self.trips().map(|trip| prior_weight_of_trip(trip.pack(), spells)).sum::<f64>()
+        let trips = trips.iter().map(|trip| prior_weight_of_trip(*trip, spells)).sum::<f64>()
             / days(&mut self.pieces.iter());
         let weighted =
             |it: &Piece| Some((self.ground.network.point(it.mast)?, f64::from(it.steps())));

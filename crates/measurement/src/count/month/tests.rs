@@ -9,6 +9,7 @@ use reference::{Mast, SectorShare};
 use super::*;
 use crate::count::derived_row::{NO_HOUR, NO_SECTOR, time};
 use crate::count::layout::part;
+use crate::count::layout::{AMOUNT, take};
 use vault::stay::Segment;
 
 /// The sector of a mast.
@@ -613,7 +614,8 @@ fn silent_hours_of_an_average_day_follow_the_days_that_were_seen() {
             .filter(|it| {
                 part(**it, D::Hour) == hour && part(**it, D::PresentIn) == usize::from(sector(mast))
             })
-            .count()
+            .map(|row| take(*row, &AMOUNT))
+            .sum::<usize>()
     };
     assert_eq!([days_at(20, 6), days_at(20, 0), days_at(12, 0)], [2, 3, 5]);
 }

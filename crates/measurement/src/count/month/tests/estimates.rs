@@ -24,7 +24,8 @@ fn rows_at(rows: &[u64], hour: usize, mast: u16) -> usize {
     let place = usize::from(sector(mast));
     rows.iter()
         .filter(|row| part(**row, D::Hour) == hour && part(**row, D::PresentIn) == place)
-        .count()
+        .map(|row| take(*row, &AMOUNT).max(1))
+        .sum()
 }
 
 #[test]
