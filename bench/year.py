@@ -60,7 +60,9 @@ def fill() -> None:
     policy.write_text(policy.read_text().replace("# people =", "people ="))
     quorate(f"simulate --dir town --first-day {MONTHS[-1]}-26 --days 1 --subscribers 3000")
     quorate("ingest town/raw")
-    products = {it["product"] for it in json.loads(quorate("release list"))} - {"inbound", "activity", "zone_visitors"}
+    listed = {it["product"] for it in json.loads(quorate("release list"))}
+    # The others need an edited mapping, or own zones.
+    products = {it for it in listed - {"inbound", "activity"} if not it.startswith("zone_")}
     # Once `residents` is out, the tables follow the true size.
     for product in sorted(products, key=lambda it: (it == "residents", it)):
         quorate(f"release run {product} --period {MONTHS[-1]}")
