@@ -134,6 +134,8 @@ fn done(command: &mut Command) -> Outcome {
 
 /// How each interface is set up, and what it does not do.
 const INTERFACES: &str = r#"
+This page says how to connect to `quorate serve`, which client programs are tested with it, and where its SQL differs from PostgreSQL's.
+
 ## Which interface to use
 
 SQL tools, BI, GIS and ORMs use PostgreSQL's protocol. Flight SQL (`grpc+tls://host:50051`) suits Arrow, pandas and large results, and HTTP suits scripts. [Serving](serving.md) has the settings of each.

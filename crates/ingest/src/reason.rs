@@ -1,6 +1,6 @@
 //! The reasons why a row is not loaded.
 //!
-//! A row that is wrong is quarantined. Any other row that is not loaded is dropped by rule.
+//! A row that is wrong or late is quarantined. Any other row that is not loaded is dropped by rule.
 //! docs/mapping.md explains each reason.
 
 use serde::{Deserialize, Serialize};

@@ -35,20 +35,23 @@ On the result you can use almost all of SQL; [clients.md](clients.md) lists the 
 They are evaluated on the public lists, up to 16 million combinations, before a row is read.
 Each `FILTER` has its own price; `AVG(CASE WHEN … THEN 1 ELSE 0 END)` has two. A view can be joined with `VALUES` that have each code once.
 
-**Parts beside their total.** The counts and sums in one row of a `SELECT` are guarded like those of a `ROLLUP`. A `FILTER` is NULL if the total, less it and other parts, could be
-fewer than 50 people; so is the share of `AVG(CASE …)`. No part exceeds its total. Few customers have the gender X, so of a total, `gender = 'F'` and `gender = 'M'`
-the smaller part is often hidden; `gender <> 'F'` in place of the last leaves nobody out. [Separate `SELECT`s](promise.md#not-promised) are not compared.
+**Parts beside their total.** A total less its parts is a group too, and must not be a small one. So a `FILTER` is NULL if the total in its row, less that part and other parts, could be
+fewer than 50 people; so is the share of `AVG(CASE …)`. The levels of a `ROLLUP` are guarded in the same way, and no part exceeds its total.
+Take a total of 10,000 with 5,100 for `gender = 'F'` and 4,880 for `gender = 'M'`. That would leave 20 people of the gender X, so the smaller part is hidden.
+`gender <> 'F'` in place of the last filter leaves nobody out, and is shown. [Separate `SELECT`s](promise.md#not-promised) are not compared.
 
-**Cohorts.** `IN`, `EXISTS`, `JOIN` or `LEFT JOIN` on `subscriber_id` select or group the people who have, or lack, some row in the same month. Up to 8 combine by `AND`,
-at no extra price. With `GROUP BY subscriber_id`, a subquery has each person's `COUNT(*)`, `SUM(minutes)`, or number of distinct days, sites, categories or districts.
-Compare one with numbers to select or group people, as in `HAVING COUNT(*) >= 5`; that counts the stays and trips which events show. To group by a total `n` itself, write `least(n, 10)` or add `WHERE n <= 10`.
+**Cohorts.** A cohort is the people who have, or lack, some row in the same month, such as `subscriber_id IN (SELECT subscriber_id FROM visit WHERE site = 'bbc.co.uk')`.
+`IN`, `EXISTS`, `JOIN` or `LEFT JOIN` on `subscriber_id` select or group them. Up to 8 cohorts combine by `AND`, at no extra price.
+With `GROUP BY subscriber_id`, a subquery has each person's `COUNT(*)`, `SUM(minutes)`, or number of distinct days, sites, categories or districts.
+Compare such a total with numbers to select or group people, as in `HAVING COUNT(*) >= 5`; that counts the stays and trips which events show. To group by a total `n` itself, write `least(n, 10)` or add `WHERE n <= 10`.
 
-**Divided groups.** Groups by a cohort, a band of minutes, a second view, or an expression that merges combinations of columns take one question for each value, up to 64.
-These share the default price, and so have more noise. With a stated accuracy each pays its own.
+**Divided groups.** Some groups take one question for each value, up to 64: groups by a cohort, a band of minutes, a second view, or an expression that merges combinations of columns.
+`GROUP BY minutes >= 60`, for example, takes one question for the long stays and one for the short ones.
+These questions share the default price, and so have more noise. With a stated accuracy, each pays its own price.
 
-**Months.** A question that names no days is about the newest month. Any other covers all months that it names, and each pays its part.
-Sums and averages of rows add up across a month's end, and are NULL if one month's part is hidden. People, medians and cohorts are of one month:
-in a list of weeks, one with days of two months has NULL for its people.
+**Months.** A question that names no days is about the newest month. Any other covers all months that it names, and each month's budget pays for its own part.
+Sums and averages of rows add up across a month's end, and are NULL if one month's part is hidden. People, medians and cohorts are of one month.
+In a list of weeks, the one from 28 September to 4 October thus has its `COUNT(*)`, but NULL for its people, who could be in both months.
 Beside a `FILTER` on an earlier month, the other columns cover everything from that month on.
 
 **Dates.** `current_date` and `now()` are the operator's local time in a condition on a view, and UTC elsewhere.
@@ -90,10 +93,12 @@ const FREE: &str = "\
 It is rounded down to 20, 50, 100, 200, 500, 1,000, 2,000 or 5,000, so that users share answers. A more accurate stored answer is free.
 
 **Topping up.** More accuracy for a stored count of people costs only the difference, and returns the weighted mean of both measurements.
+± 100 costs a quarter of ± 50, so ± 50 after ± 100 costs the other three quarters.
 The full price applies after a new customer file, and to sums, quantiles, grouping sets, and more than 32 combinations of site, place and time.
 
 **Areas.** Each postcode area has the whole budget. A condition on the home in `subscriber` charges only the areas that it touches;
 any other question, also one about where people were seen, needs budget in every area.
+A count of the residents of LS1 thus leaves the budget of Manchester's residents whole, but a count of the people seen in LS1 does not.
 
 **Large groups.** Without a stated accuracy, groups that are large in a published release of the same sites or places get up to three times the noise
 of small ones, so that more small ones are published.

@@ -53,7 +53,7 @@ pub(super) const TABLES: [Table; 7] = [
     },
     Table {
         name: "real_areas",
-        title: "Real visits by area of a web site (the tutorial's file)",
+        title: "Real visits by area of a web site",
         limits: &[12],
         ours: &["hard=12", "measured=1024"],
     },
