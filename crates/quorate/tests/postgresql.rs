@@ -19,6 +19,8 @@ use tempfile::TempDir;
 
 #[path = "postgresql/certificates.rs"]
 mod certificates;
+#[path = "postgresql/copies.rs"]
+mod copies;
 #[path = "postgresql/database.rs"]
 mod database;
 #[path = "postgresql/differential.rs"]

@@ -8,6 +8,7 @@ mod access;
 mod database;
 mod feed;
 mod table;
+mod usage;
 
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
@@ -489,7 +490,9 @@ impl Postmaster {
                     none.insert(PrivateDatabase::new(client, &folder, database).await?)
                 }
             };
-            own.follow(&reading, read).await
+            let released = own.follow(&reading, read).await?;
+            own.copy_what_is_read_often().await?;
+            Ok(released)
         })
         .await
     }

@@ -83,6 +83,20 @@ pub struct TableMonth {
     pub cells: u64,
     /// The levels by which it can be sliced, in the order of its files; none if it has only published rows.
     pub levels: Vec<String>,
+    /// The cells of each of these levels.
+    cells_by_level: BTreeMap<String, u64>,
+}
+
+impl TableMonth {
+    /// About how many rows it has in one level or in all, hidden ones included, before the reader's limits.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn rows(&self, level: Option<&str>) -> u64 {
+        match level {
+            Some(level) => self.cells_by_level.get(level).copied().unwrap_or_default(),
+            None => self.published.max(self.cells),
+        }
+    }
 }
 
 impl FreeTable {
@@ -132,6 +146,8 @@ impl FreeTable {
                         if !month.levels.contains(&table.name) {
                             month.levels.push(table.name.clone());
                         }
+                        *month.cells_by_level.entry(table.name.clone()).or_default() +=
+                            table.cells_in_code_list;
                     }
                     month.cells += files.manifest.cells_in_code_list;
                     files.manifest.cells_released

@@ -108,7 +108,7 @@ fn hidden_rows_are_stored_only_on_demand(serving: &Serving) {
     let (stored, streamed) =
         ("SELECT pg_relation_size('residents') > 0, 0", serving.ask("tom", CELLS[0]));
     assert_eq!(rows(&serving.ask("tom", stored)), ["f|0"]);
-    for _ in 0..16 {
+    for _ in 0..4 {
         assert_eq!(serving.ask("tom", CELLS[0]), streamed);
     }
     assert_eq!(rows(&serving.ask("tom", stored)), ["t|0"], "it is read often");

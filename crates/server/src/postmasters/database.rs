@@ -1,5 +1,7 @@
 //! Keeps one database of a private PostgreSQL at what its user may read.
 
+mod layouts;
+
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -9,7 +11,6 @@ use error::{Code, Error, Result};
 use query::{Database, Described, FreeCatalog, FreeTable, PROTECTED, RELEASED, Released, sql_type};
 use tokio_postgres::{Client, Config, Error as DatabaseError, NoTls};
 
-use super::access::{Access, accesses};
 use super::feed::Feed;
 use super::table::{Layout, PrivateTable, STREAMS};
 use crate::agreed::Agreed;
@@ -21,20 +22,6 @@ const AGE: Duration = Duration::from_secs(2);
 
 /// How long a session may take to end.
 const LEAVING: Duration = Duration::from_secs(1);
-
-/// The most rows that are copied unasked for one table, which takes under a second, and for all: about 75 MB.
-const COPIED_OF_ONE: u64 = 50_000;
-const COPIED_OF_ALL: u64 = 300_000;
-
-/// The same for tables that are read often. A month of a whole country's residents fits.
-const COPIED_OF_ONE_READ_OFTEN: u64 = 300_000;
-const COPIED_OF_ALL_READ_OFTEN: u64 = 1_000_000;
-
-/// This many scans of a table cost about as much as a copy of it.
-const SCANS_FOR_A_COPY: u32 = 16;
-
-/// The most rows that are copied for statements that need it: about half of an instance's disk.
-const COPIED_MOST: u64 = 4_000_000;
 
 /// The sessions that can still see old rows: in a running statement, in an open cursor or under `REPEATABLE READ`.
 const WITH_SNAPSHOT: &str = "backend_xmin IS NOT NULL AND datname = current_database()";
@@ -82,7 +69,6 @@ pub(super) struct PrivateDatabase {
     /// The layout of new tables.
     first_layout: Layout,
     tables: BTreeMap<String, PrivateTable>,
-    copied_rows: u64,
     followed: Option<Followed>,
 }
 
@@ -135,7 +121,6 @@ impl PrivateDatabase {
             schemas: schemas.join(", "),
             first_layout,
             tables: BTreeMap::new(),
-            copied_rows: 0,
             followed: None,
         })
     }
@@ -259,72 +244,6 @@ impl PrivateDatabase {
             is_complete &= is_dropped;
         }
         Ok(is_complete)
-    }
-
-    /// Gives the tables that a text names the layout that suits it, and says why the text must fail if it must.
-    pub async fn prepare(&mut self, text: &str) -> Result<Option<String>> {
-        let named =
-            accesses(text, &|name| self.feed.table(name).map(|it| Arc::clone(&it.about.columns)));
-        for (name, access) in named {
-            self.lay_out(&name, access).await?;
-            if access == Access::Sample
-                && self.tables.get(&name).is_some_and(|it| it.layout != Layout::Copied)
-            {
-                return Ok(Some(format!(
-                    "{name} cannot be sampled: it is too large, or an open transaction has read it; \
-                     write WHERE random() < 0.1 for a tenth of its rows"
-                )));
-            }
-        }
-        Ok(None)
-    }
-
-    /// Changes the layout of a table, unless a transaction has read it.
-    async fn lay_out(&mut self, name: &str, access: Access) -> Result<()> {
-        let Some((table, source)) = self.tables.get_mut(name).zip(self.feed.table(name)) else {
-            return Ok(());
-        };
-        table.statements = table.statements.wrapping_add(1);
-        // A copy that a transaction has prevented is tried again after as many statements.
-        let is_read_often = table.statements.is_multiple_of(SCANS_FOR_A_COPY);
-        let may_change = match table.layout {
-            Layout::OneStream => true,
-            Layout::Streams => access != Access::Scan || is_read_often,
-            Layout::Copied => false,
-        };
-        if !may_change {
-            return Ok(());
-        }
-        let lock = format!("LOCK {} NOWAIT; SELECT", table.sql_name);
-        if self.client.batch_execute(&lock).await.is_err() {
-            return Ok(());
-        }
-        let months = source.months()?;
-        let rows: u64 = months.values().map(|it| it.published.max(it.cells)).sum();
-        let is_small = rows <= COPIED_OF_ONE && self.copied_rows + rows <= COPIED_OF_ALL;
-        let is_copied = match access {
-            Access::Scan if is_read_often => {
-                rows <= COPIED_OF_ONE_READ_OFTEN
-                    && self.copied_rows + rows <= COPIED_OF_ALL_READ_OFTEN
-            }
-            // Hidden cells take room, so a first look does not store them.
-            Access::Scan => is_small && months.values().all(|it| it.cells == 0),
-            Access::Unknown => is_small,
-            Access::Rescan | Access::Sample => self.copied_rows + rows <= COPIED_MOST,
-        };
-        let streams = (table.layout == Layout::OneStream).then_some(Layout::Streams);
-        for layout in is_copied.then_some(Layout::Copied).into_iter().chain(streams) {
-            let mut prepared = table.clone();
-            let sql = prepared.lay_out(layout, &source, &self.feed)?;
-            if let Err(cause) = self.client.batch_execute(&sql).await {
-                tracing::warn!(what = %failed(cause), "a released table keeps a slower layout");
-                continue;
-            }
-            *table = prepared;
-            self.copied_rows += if layout == Layout::Copied { rows } else { 0 };
-            break;
-        }
-        Ok(())
     }
 
     /// Ends the sessions of a role that meet a condition on `pg_stat_activity`, and gives them a second to go.

@@ -7,7 +7,7 @@
 //!
 //! PostgreSQL never opens a release, and a feed knows only the tables of its own user. Source: PostgreSQL 15, F.16.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs::{self, File, Permissions};
 use std::io::{self, BufRead, BufReader, Write};
 use std::os::unix::fs::{FileTypeExt, PermissionsExt};
@@ -20,6 +20,8 @@ use arrow::datatypes::SchemaRef;
 use error::Code;
 use query::{FreeTable, Slice};
 use rustix::fs::{Mode, OFlags};
+
+use super::usage::Usage;
 
 const SCRIPT: &str = "read-released-rows.sh";
 
@@ -46,6 +48,10 @@ struct Offer {
     tables: BTreeMap<String, Arc<FreeTable>>,
     /// By number.
     streams: Vec<Stream>,
+    /// Of each stream that was read, by number.
+    usage: BTreeMap<usize, Usage>,
+    /// The tables that were read since [`Feed::take_scanned_tables`].
+    scanned_tables: BTreeSet<String>,
 }
 
 /// What a foreign table reads. Its table is looked up at each scan, so a stream never has stale rows.
@@ -94,6 +100,20 @@ impl Feed {
         streams.len() - 1
     }
 
+    /// The tables of which a stream was read since the last call.
+    pub fn take_scanned_tables(&self) -> BTreeSet<String> {
+        std::mem::take(&mut locked(&self.offer).scanned_tables)
+    }
+
+    pub fn usage(&self, stream: usize) -> Usage {
+        locked(&self.offer).usage.get(&stream).copied().unwrap_or_default()
+    }
+
+    /// Forgets how often a stream was read.
+    pub fn reset_usage(&self, stream: usize) {
+        locked(&self.offer).usage.entry(stream).or_default().reset();
+    }
+
     /// The command that prints a stream, as a literal; it runs in the instance's data folder.
     pub fn program(&self, stream: usize) -> String {
         format!("'set {} {stream}; . ../{SCRIPT}'", self.database)
@@ -107,22 +127,26 @@ impl Drop for Feed {
     }
 }
 
-fn serve(requests: File, folder: &Path, offer: &Mutex<Offer>) {
+fn serve(requests: File, folder: &Path, offer: &Arc<Mutex<Offer>>) {
     let running = Arc::new(());
     for line in
         BufReader::new(requests).lines().map_while(Result::ok).take_while(|it| !it.is_empty())
     {
         let numbers: Vec<usize> = line.split(' ').filter_map(|it| it.parse().ok()).collect();
-        let [script, stream] = numbers[..] else { continue };
+        let [script, number] = numbers[..] else { continue };
         let pipe = folder.join(format!("rows-{script}"));
         let request = {
-            let offer = locked(offer);
-            let Some(stream) = offer.streams.get(stream).cloned() else { continue };
+            let mut offer = locked(offer);
+            let Some(stream) = offer.streams.get(number).cloned() else { continue };
+            offer.usage.entry(number).or_default().note_start();
+            offer.scanned_tables.insert(stream.table.clone());
             Request { pipe: pipe.clone(), table: offer.tables.get(&stream.table).cloned(), stream }
         };
-        let place = Arc::clone(&running);
+        let (place, offer) = (Arc::clone(&running), Arc::clone(offer));
         let answer = move || {
-            request.answer();
+            request.answer(|rows| {
+                locked(&offer).usage.entry(number).or_default().note_whole_scan(rows);
+            });
             drop(place);
         };
         if Arc::strong_count(&running) > STREAMS_MOST
@@ -146,20 +170,42 @@ struct Request {
 }
 
 impl Request {
-    fn answer(&self) {
+    /// Writes the rows. If the statement takes them all, `note_rows` hears their number before the statement sees their end.
+    fn answer(&self, note_rows: impl FnOnce(u64)) {
         // On Linux this holds for the calling thread alone.
         rustix::process::nice(NICENESS).unwrap_or_default();
         let mut pipe = open_when_read(&self.pipe, OPENING);
-        if let (Ok(pipe), Some(table)) = (&mut pipe, &self.table)
-            && let Err(cause) = table.write_csv(&self.stream.slice, &self.stream.columns, pipe)
-            // The pipe breaks when a statement has read enough.
-            && cause.code() != Code::F20
-        {
-            tracing::error!(code = cause.code().as_str(), what = %cause, "released table");
-            return;
+        if let (Ok(pipe), Some(table)) = (&mut pipe, &self.table) {
+            let mut counted = LineCounter { pipe, lines: 0 };
+            match table.write_csv(&self.stream.slice, &self.stream.columns, &mut counted) {
+                Ok(()) => note_rows(counted.lines),
+                // The pipe breaks when a statement has read enough.
+                Err(cause) if cause.code() == Code::F20 => {}
+                Err(cause) => {
+                    tracing::error!(code = cause.code().as_str(), what = %cause, "released table");
+                    return;
+                }
+            }
         }
         // If this fails, so does the statement.
         drop(fs::remove_file(&self.pipe));
+    }
+}
+
+struct LineCounter<'pipe> {
+    pipe: &'pipe mut File,
+    lines: u64,
+}
+
+impl Write for LineCounter<'_> {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        let written = self.pipe.write(bytes)?;
+        self.lines += bytes[..written].iter().map(|byte| u64::from(*byte == b'\n')).sum::<u64>();
+        Ok(written)
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        self.pipe.flush()
     }
 }
 

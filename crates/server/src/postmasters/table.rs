@@ -3,12 +3,13 @@
 //! It is an ordinary table with a key, as client programs expect. Its rows are those of foreign tables that inherit
 //! from it, and which the feed fills at each scan. It begins with one of them for all rows, which costs no loading.
 //! Once a statement names it, it gets one for each month, and for each level of the newest: PostgreSQL skips those
-//! that a condition excludes. A table is copied instead if it is small and has no hidden cells or is read often, or
-//! if a statement would scan it many times or sample it.
+//! that a condition excludes. A stream can be replaced by a copy of its slice, which inherits from the table too; or all
+//! rows can be copied into the table itself. `database/layouts.rs` decides when.
 //! Every layout returns the same rows. Source: PostgreSQL 15, 5.10 and 5.11.5.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use std::time::Instant;
 
 use arrow::datatypes::SchemaRef;
 use error::Result;
@@ -23,12 +24,15 @@ pub(super) const STREAMS: &str = "quorate_streams";
 /// Reading so many cells takes less time than starting a stream for each of their levels.
 const FEW_CELLS: u64 = 10_000;
 
+/// A copy counts as this many rows at least, which bounds the number of copies, and so of files.
+pub(super) const ROWS_OF_A_COPY_MIN: u64 = 1_000;
+
 /// Where the rows of a table are.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Layout {
     /// In one stream.
     OneStream,
-    /// In streams by month.
+    /// In streams by month, or in copies of them.
     Streams,
     /// In the table.
     Copied,
@@ -43,10 +47,13 @@ pub(super) struct PrivateTable {
     columns: SchemaRef,
     has_primary_key: bool,
     pub layout: Layout,
-    /// How many statements have named it.
+    /// How many statements have named it, and when the last did.
     pub statements: u32,
+    pub last_named: Option<Instant>,
     /// The number of the stream of each slice.
     streams: BTreeMap<Slice, usize>,
+    /// The slices whose rows are in the database, each with the number of the stream that they came from.
+    copies: BTreeMap<Slice, usize>,
     /// The version of each month, unless all are in one stream.
     versions: BTreeMap<Option<String>, String>,
 }
@@ -70,21 +77,21 @@ impl PrivateTable {
             has_primary_key: source.has_primary_key,
             layout,
             statements: 0,
+            last_named: None,
             streams: BTreeMap::new(),
+            copies: BTreeMap::new(),
             versions: BTreeMap::new(),
         };
         let fields = || about.columns.fields().iter();
         let columns: Vec<String> = fields()
             .map(|it| format!("{} {}", quoted(it.name()), sql_type(it.data_type())))
             .collect();
-        let keys: Vec<String> =
-            fields().take_while(|it| it.name() != "people").map(|it| quoted(it.name())).collect();
         let key = if source.has_primary_key { "PRIMARY KEY" } else { "UNIQUE" };
         *sql += &format!(
             "CREATE TABLE {} ({}, {key} ({}));",
             table.sql_name,
             columns.join(", "),
-            keys.join(", ")
+            table.key_columns()
         );
         // Thousands of COMMENT statements would double the time of a first connection.
         let comments: Vec<String> =
@@ -116,9 +123,48 @@ impl PrivateTable {
         // After TRUNCATE rows can be frozen, so that a transaction with an older snapshot sees them too.
         let emptied =
             format!("LOCK {0} NOWAIT; {1} TRUNCATE {0};", self.sql_name, self.drop_streams());
-        (self.layout, self.streams) = (layout, BTreeMap::new());
+        self.layout = layout;
+        self.streams.clear();
+        self.copies.clear();
         self.versions.clear();
         Ok(emptied + &self.refresh(Some(source), feed, true)?.sql)
+    }
+
+    /// The slices that are read from the feed at each scan, with the numbers of their streams.
+    pub fn streamed(&self) -> impl Iterator<Item = (&Slice, usize)> {
+        let streamed = self.streams.iter().filter(|(slice, _)| !self.copies.contains_key(slice));
+        streamed.map(|(slice, number)| (slice, *number))
+    }
+
+    /// The room that its copies take, in rows.
+    pub fn copied_rows(&self, feed: &Feed) -> u64 {
+        let rows =
+            self.copies.values().map(|number| feed.usage(*number).rows().unwrap_or_default());
+        match self.layout {
+            Layout::Streams => rows.map(|rows| rows.max(ROWS_OF_A_COPY_MIN)).sum(),
+            Layout::OneStream | Layout::Copied => rows.sum(),
+        }
+    }
+
+    /// Puts a copy with an index in the place of one of its streams, even while a transaction reads it.
+    ///
+    /// `NO INHERIT` would wait for every transaction that has read the stream, and many drivers never end theirs. So the
+    /// stream's row of `pg_inherits` is deleted instead. That is safe:
+    /// - The planner lists a table's children in one snapshot, so it finds either the stream or the copy.
+    /// - A plan from before keeps the stream, which stays and has the same rows. A new child makes PostgreSQL plan again.
+    /// - The copy's rows are frozen, so that a transaction with an older snapshot sees them too.
+    pub fn copy_stream(&mut self, slice: &Slice, number: usize, feed: &Feed) -> String {
+        self.copies.insert(slice.clone(), number);
+        let (copy, stream) = (copy_name(number), stream_name(number));
+        format!(
+            "CREATE TABLE {copy} (CHECK ({})) INHERITS ({}); COPY {copy} FROM PROGRAM {} (FORMAT csv, FREEZE true); \
+             CREATE INDEX ON {copy} ({}); {} DELETE FROM pg_inherits WHERE inhrelid = '{stream}'::regclass;",
+            condition(slice),
+            self.sql_name,
+            feed.program(number),
+            self.key_columns(),
+            analyse(&copy)
+        )
     }
 
     /// Adds new months, and replaces the copies of changed ones; without a source, it loses all rows. This waits for no reader.
@@ -133,24 +179,38 @@ impl PrivateTable {
         }
         let months = source.map(FreeTable::months).transpose()?.unwrap_or_default();
         let (mut sql, name) = (String::new(), self.sql_name.clone());
-        self.versions.retain(|month, version| {
-            let stands = months.get(month).is_some_and(|it| it.version == *version);
-            if !stands {
-                let slice = Slice { month: month.clone(), ..Slice::default() };
-                sql += &format!("DELETE FROM ONLY {name} WHERE {};", condition(&slice));
-            }
-            stands
+        let outdated = self.versions.extract_if(.., |month, version| {
+            months.get(month).is_none_or(|now| now.version != *version)
         });
-        let replaces_rows = !sql.is_empty();
+        let outdated: Vec<Option<String>> = outdated.map(|(month, _)| month).collect();
+        for month in &outdated {
+            let whole = Slice { month: month.clone(), ..Slice::default() };
+            if self.layout == Layout::Copied {
+                self.copies.remove(&whole);
+                sql += &format!("DELETE FROM ONLY {name} WHERE {};", condition(&whole));
+            }
+            for number in self.copied_streams(month.as_deref()) {
+                let copy = copy_name(number);
+                sql += &format!("DELETE FROM {copy}; {}", analyse(&copy));
+            }
+        }
+        let replaces_rows = !outdated.is_empty();
         for (month, about) in &months {
             if self.versions.insert(month.clone(), about.version.clone()).is_some() {
                 continue;
+            }
+            for number in self.copied_streams(month.as_deref()) {
+                let (copy, program) = (copy_name(number), feed.program(number));
+                sql +=
+                    &format!("COPY {copy} FROM PROGRAM {program} (FORMAT csv); {}", analyse(&copy));
             }
             let whole = Slice { month: month.clone(), ..Slice::default() };
             let is_by_level = about.cells > FEW_CELLS && months.keys().next_back() == Some(month)
                 || self.streams.keys().any(|it| it.month == *month);
             if self.layout == Layout::Copied {
-                let program = feed.program(feed.add(self.stream(whole)));
+                let number = feed.add(self.stream(whole.clone()));
+                self.copies.insert(whole, number);
+                let program = feed.program(number);
                 sql +=
                     &format!("COPY {name} FROM PROGRAM {program} (FORMAT csv, FREEZE {freezes});");
             } else if is_by_level && !self.streams.contains_key(&whole) {
@@ -165,14 +225,23 @@ impl PrivateTable {
                 self.add_stream(whole, feed, &mut sql);
             }
         }
-        if !sql.is_empty() {
-            // ANALYZE keeps the statistics of an empty table, and they quote its rows.
-            sql += &format!(
-                "DELETE FROM pg_statistic WHERE starelid = {}::regclass; ANALYZE {name};",
-                literal(&name)
-            );
+        if replaces_rows || !sql.is_empty() {
+            sql += &analyse(&name);
         }
         Ok(Refresh { sql, replaces_rows })
+    }
+
+    /// The numbers of a month's streams that a copy has replaced.
+    fn copied_streams(&self, month: Option<&str>) -> impl Iterator<Item = usize> {
+        let is_copied =
+            move |slice: &Slice| slice.month.as_deref() == month && self.copies.contains_key(slice);
+        self.streams.iter().filter(move |(slice, _)| is_copied(slice)).map(|(_, number)| *number)
+    }
+
+    /// The columns before its figures.
+    fn key_columns(&self) -> String {
+        let keys = self.columns.fields().iter().take_while(|it| it.name() != "people");
+        keys.map(|it| quoted(it.name())).collect::<Vec<_>>().join(", ")
     }
 
     fn stream(&self, slice: Slice) -> Stream {
@@ -209,13 +278,27 @@ impl PrivateTable {
     }
 
     fn drop_streams(&self) -> String {
-        let names: Vec<String> = self.streams.values().map(|it| stream_name(*it)).collect();
-        if names.is_empty() {
-            String::new()
-        } else {
-            format!("DROP FOREIGN TABLE {};", names.join(", "))
+        let mut sql = String::new();
+        for (slice, &number) in &self.streams {
+            sql += &format!("DROP FOREIGN TABLE {};", stream_name(number));
+            if self.copies.contains_key(slice) {
+                sql += &format!("DROP TABLE {};", copy_name(number));
+            }
         }
+        sql
     }
+}
+
+/// Renews a table's statistics. `ANALYZE` alone keeps those of an empty table, and they quote its former rows.
+fn analyse(table: &str) -> String {
+    format!(
+        "DELETE FROM pg_statistic WHERE starelid = {}::regclass; ANALYZE {table};",
+        literal(table)
+    )
+}
+
+fn copy_name(number: usize) -> String {
+    format!("{STREAMS}.copy_{number}")
 }
 
 fn stream_name(number: usize) -> String {

@@ -1,0 +1,206 @@
+//! Decides which rows are copied into a user's database: those that a statement needs there, and those that are read often.
+//!
+//! A stream costs no loading and no disk, but each scan takes milliseconds and reads all its rows. A copy has an index.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Instant;
+
+use error::Result;
+use query::{FreeTable, Slice, TableMonth};
+
+use super::{PrivateDatabase, failed};
+use crate::postmasters::access::{Access, accesses};
+use crate::postmasters::table::{Layout, PrivateTable, ROWS_OF_A_COPY_MIN};
+
+/// A table of so many rows is copied in under a second.
+const SMALL_TABLE_ROWS: u64 = 50_000;
+
+/// PostgreSQL plans a statement a little longer for each child of a table. After so many statements, that has cost as much as
+/// a copy of a middling table, such as a month of a whole country's residents.
+const STATEMENTS_FOR_A_WHOLE_COPY: u32 = 1_000;
+const MIDDLING_TABLE_ROWS: u64 = 300_000;
+
+/// The rows that a database may hold after a copy, by the copy's reason. The last is about half of an instance's disk.
+const ROWS_AT_FIRST_USE: u64 = 300_000;
+const ROWS_IF_READ_OFTEN: u64 = 3_000_000;
+const ROWS_IF_NEEDED: u64 = 4_000_000;
+
+/// Once so many rows are copied before a statement, further streams wait for a later one.
+const ROWS_BEFORE_A_STATEMENT: u64 = 300_000;
+
+type Months = BTreeMap<Option<String>, TableMonth>;
+
+/// A stream whose scans have cost as much as a copy.
+struct BusyStream {
+    slice: Slice,
+    number: usize,
+    rows: u64,
+}
+
+impl PrivateDatabase {
+    /// Gives the tables that a text names the layout that suits it, and says why the text must fail if it must.
+    pub async fn prepare(&mut self, text: &str) -> Result<Option<String>> {
+        let named =
+            accesses(text, &|name| self.feed.table(name).map(|it| Arc::clone(&it.about.columns)));
+        for (name, access) in named {
+            self.lay_out_for(&name, access).await?;
+            if access == Access::Sample
+                && self.tables.get(&name).is_some_and(|it| it.layout != Layout::Copied)
+            {
+                return Ok(Some(format!(
+                    "{name} cannot be sampled: it is too large, or an open transaction has read it; \
+                     write WHERE random() < 0.1 for a tenth of its rows"
+                )));
+            }
+        }
+        Ok(None)
+    }
+
+    /// Replaces the streams that earlier statements have read often by copies.
+    ///
+    /// This follows the scans and not the texts, because a prepared statement or a view names no table when it runs.
+    pub async fn copy_what_is_read_often(&mut self) -> Result<()> {
+        let mut copied_rows = 0;
+        for name in self.feed.take_scanned_tables() {
+            if self.tables.get(&name).is_some_and(|it| it.layout == Layout::OneStream) {
+                self.lay_out_for(&name, Access::Scan).await?;
+            }
+            let Some(source) = self.feed.table(&name) else { continue };
+            let months = source.months()?;
+            let busy_streams = self.busy_streams(&name, &months);
+            let all_rows = rows_of(&months);
+            // A table without children is the quickest to plan, but only an unread one can lose them.
+            if !busy_streams.is_empty()
+                && all_rows <= SMALL_TABLE_ROWS
+                && self.copied_rows() + all_rows <= ROWS_IF_READ_OFTEN
+                && self.lay_out(&name, Layout::Copied, &source).await?
+            {
+                continue;
+            }
+            for BusyStream { slice, number, rows } in busy_streams {
+                if copied_rows >= ROWS_BEFORE_A_STATEMENT {
+                    break;
+                }
+                // If it cannot be copied now, it is tried again after as many scans.
+                self.feed.reset_usage(number);
+                let rows = rows.max(ROWS_OF_A_COPY_MIN);
+                if self.make_room(&name, rows, ROWS_IF_READ_OFTEN).await?
+                    && let Some(mut table) = self.tables.get(&name).cloned()
+                {
+                    let sql = table.copy_stream(&slice, number, &self.feed);
+                    self.apply(&name, table, &sql).await;
+                    copied_rows += rows;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn busy_streams(&self, name: &str, months: &Months) -> Vec<BusyStream> {
+        let table = self.tables.get(name).filter(|it| it.layout == Layout::Streams);
+        let streamed = table.into_iter().flat_map(PrivateTable::streamed);
+        streamed
+            .filter_map(|(slice, number)| {
+                let usage = self.feed.usage(number);
+                // The stream of a withdrawn month stays, and has no rows.
+                let listed_rows =
+                    months.get(&slice.month).map(|it| it.rows(slice.level.as_deref()));
+                let rows = usage.rows().or(listed_rows).unwrap_or_default();
+                usage.repays_a_copy(rows).then(|| BusyStream { slice: slice.clone(), number, rows })
+            })
+            .collect()
+    }
+
+    /// Gives a table the layout for one kind of access, unless a transaction has read it.
+    async fn lay_out_for(&mut self, name: &str, access: Access) -> Result<()> {
+        let Some((table, source)) = self.tables.get_mut(name).zip(self.feed.table(name)) else {
+            return Ok(());
+        };
+        table.statements = table.statements.wrapping_add(1);
+        table.last_named = Some(Instant::now());
+        let is_planned_often = table.statements.is_multiple_of(STATEMENTS_FOR_A_WHOLE_COPY);
+        let layout = table.layout;
+        let may_change = match layout {
+            Layout::OneStream => true,
+            Layout::Streams => access != Access::Scan || is_planned_often,
+            Layout::Copied => false,
+        };
+        if !may_change {
+            return Ok(());
+        }
+        let months = source.months()?;
+        let rows = rows_of(&months);
+        let is_small = rows <= SMALL_TABLE_ROWS && self.copied_rows() + rows <= ROWS_AT_FIRST_USE;
+        let is_to_be_copied = match access {
+            Access::Scan if is_planned_often => {
+                rows <= MIDDLING_TABLE_ROWS && self.copied_rows() + rows <= ROWS_IF_READ_OFTEN
+            }
+            // Hidden cells take room, so a first look does not store them.
+            Access::Scan => is_small && months.values().all(|it| it.cells == 0),
+            Access::Unknown => is_small,
+            Access::Rescan | Access::Sample => {
+                // The copies of its own slices go with its streams.
+                let own = self.tables.get(name).map_or(0, |it| it.copied_rows(&self.feed));
+                self.make_room(name, rows.saturating_sub(own), ROWS_IF_NEEDED).await?
+            }
+        };
+        let is_copied = is_to_be_copied && self.lay_out(name, Layout::Copied, &source).await?;
+        if !is_copied && layout == Layout::OneStream {
+            self.lay_out(name, Layout::Streams, &source).await?;
+        }
+        Ok(())
+    }
+
+    /// Whether so many further rows of a table fit under a limit. If need be, other tables lose the copies of their
+    /// streams, the longest unused first. A whole copy stays, because a prepared statement may sample it.
+    async fn make_room(&mut self, name: &str, rows: u64, rows_max: u64) -> Result<bool> {
+        let mut others: Vec<(&String, &PrivateTable)> = self.tables.iter().collect();
+        others.retain(|(other, table)| {
+            *other != name && table.layout == Layout::Streams && table.copied_rows(&self.feed) > 0
+        });
+        let spare_rows: u64 = others.iter().map(|(_, table)| table.copied_rows(&self.feed)).sum();
+        if self.copied_rows().saturating_sub(spare_rows) + rows > rows_max {
+            return Ok(false);
+        }
+        others.sort_by_key(|(_, table)| table.last_named);
+        let others: Vec<String> = others.into_iter().map(|(other, _)| other.clone()).collect();
+        for other in others {
+            if self.copied_rows() + rows > rows_max
+                && let Some(source) = self.feed.table(&other)
+            {
+                self.lay_out(&other, Layout::Streams, &source).await?;
+            }
+        }
+        Ok(self.copied_rows() + rows <= rows_max)
+    }
+
+    /// Lays a table out anew; false if a transaction has read it, or PostgreSQL fails.
+    async fn lay_out(&mut self, name: &str, layout: Layout, source: &FreeTable) -> Result<bool> {
+        let Some(mut table) = self.tables.get(name).cloned() else { return Ok(false) };
+        let lock = format!("LOCK {} NOWAIT; SELECT", table.sql_name);
+        if self.client.batch_execute(&lock).await.is_err() {
+            return Ok(false);
+        }
+        let sql = table.lay_out(layout, source, &self.feed)?;
+        Ok(self.apply(name, table, &sql).await)
+    }
+
+    /// Runs the statements that make a table what `changed` says, all or none; false if they fail.
+    async fn apply(&mut self, name: &str, changed: PrivateTable, sql: &str) -> bool {
+        if let Err(cause) = self.client.batch_execute(sql).await {
+            tracing::warn!(what = %failed(cause), "a released table keeps a slower layout");
+            return false;
+        }
+        self.tables.insert(name.to_owned(), changed);
+        true
+    }
+
+    fn copied_rows(&self) -> u64 {
+        self.tables.values().map(|table| table.copied_rows(&self.feed)).sum()
+    }
+}
+
+fn rows_of(months: &Months) -> u64 {
+    months.values().map(|month| month.rows(None)).sum()
+}
