@@ -13,6 +13,7 @@ use hyper_util::service::TowerToHyperService;
 use tokio::net::TcpStream;
 use tokio::sync::watch;
 use tokio_util::either::Either;
+use tower::Layer;
 
 use crate::guarded::Guarded;
 use crate::limits::places::Visitor;
@@ -47,13 +48,7 @@ pub async fn run(
 ) -> io::Result<()> {
     let tls = port.tls.clone();
     port.answer(wire, stop, move |socket, visitor, stopping| {
-        serve(
-            socket,
-            tls.clone(),
-            routes.clone().layer(Extension(visitor.clone())),
-            visitor,
-            stopping,
-        )
+        serve(socket, tls.clone(), routes.clone(), visitor, stopping)
     })
     .await
 }
@@ -76,6 +71,8 @@ async fn serve(
             _ => return,
         },
     };
+    // Around the router: its own `layer` would copy every route for each connection.
+    let routes = Extension(visitor.clone()).layer(routes);
     // Requests have their own limits in these protocols.
     let stream = TokioIo::new(Guarded::new(stream, visitor));
     let mut builder = Builder::new(TokioExecutor::new());
