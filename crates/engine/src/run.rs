@@ -37,6 +37,7 @@ mod series;
 mod standing;
 mod top_up;
 pub mod upgrade;
+mod wanted_rows;
 mod weighers;
 mod weights;
 mod zones;

@@ -173,7 +173,7 @@ impl<'run> QuerySession<'run> {
             return Ok(None);
         }
         let mut tried = BTreeSet::new();
-        for (manifest, _) in self.run.answers(&priced.plan)? {
+        for (manifest, _) in self.run.shared_answers(&priced.plan)?.iter() {
             let is_by_place = manifest.codes_hash.contains_key(place.dimension.name());
             let Some(asked) = manifest.question.as_ref().filter(|_| is_by_place) else { continue };
             let theirs = asked.filters.iter().find(|it| it.dimension == place.dimension);
@@ -480,7 +480,7 @@ impl<'run> QuerySession<'run> {
         } else if let Some(found) = self.of_format_3(planned)? {
             Some(found)
         } else {
-            let answers = self.run.answers(&priced.plan)?;
+            let answers = self.run.shared_answers(&priced.plan)?;
             let cube = cube::find(priced, &answers, |(path, digest)| {
                 publish::read(&Machine, path, digest)
             })?;

@@ -11,7 +11,7 @@ use std::time::{Duration, Instant};
 /// after that time was first seen; the coarsest file systems count in two seconds.
 const SETTLED: Duration = Duration::from_secs(2);
 
-type Names = Arc<HashSet<OsString>>;
+pub(super) type Names = Arc<HashSet<OsString>>;
 
 #[derive(PartialEq)]
 struct FolderState {

@@ -13,6 +13,7 @@ use publication::dimension::Dimension;
 use publication::{Days, Manifest, Period, Publication};
 use vault::Vault;
 
+use super::answers::Stored;
 use super::counting::Batch;
 use super::earlier::Earlier;
 use super::executor::{Cost, Purse};
@@ -145,6 +146,15 @@ impl Run<'_> {
     /// # Errors
     /// A fault when one differs from what was published, or as [`ledger_error`].
     pub fn answers(&self, plan: &PrivatePlan) -> Result<Vec<(Arc<Manifest>, Folder)>> {
+        self.shared_answers(plan).map(Arc::unwrap_or_clone)
+    }
+
+    /// [`Self::answers`] without a copy of the list.
+    ///
+    /// # Errors
+    /// As [`Self::answers`].
+    #[doc(hidden)]
+    pub fn shared_answers(&self, plan: &PrivatePlan) -> Result<Arc<Stored>> {
         let (history, folder) = (self.history()?, self.instance.answers_dir());
         self.answers_in(
             &PublishedIndex { disk: &Machine, releases: &folder, history: &history },

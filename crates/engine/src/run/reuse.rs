@@ -9,20 +9,17 @@ use std::sync::Arc;
 use error::Code;
 use ledger::History;
 use ledger::disk::Machine;
-use publication::dimension::Dimension;
-use publication::{Days, Filter, Manifest, View};
 
 use super::Run;
-use super::folder_listing::names_in;
+use super::answers::{Search, Stored};
+use super::folder_listing::{Names, names_in};
 use super::published::{Folder, PublishedIndex};
+use super::wanted_rows::WantedRows;
 use error::Result;
 use planning::plan::PrivatePlan;
 use vault::Vault;
 use vault::instance::Instance;
 use vault::manifest::NamedState;
-
-/// Answers with their locations, the oldest first.
-type Stored = Vec<(Arc<Manifest>, Folder)>;
 
 impl Run<'_> {
     /// The answers about the rows of a plan that format 3 stored under the name of a state of the vault.
@@ -35,8 +32,9 @@ impl Run<'_> {
             return Ok(Vec::new());
         };
         let index = PublishedIndex { disk: &Machine, releases: &folder, history: &history };
-        let mut all = self.manifests(index.about(plan.period, &state.name))?;
-        all.retain(|it| has_the_rows(&it.0, &state.about(plan.view), plan));
+        let mut all = self.manifests(index.about(plan.period, &state.name), &names_in(&folder))?;
+        let wanted = WantedRows::of(plan);
+        all.retain(|(answer, _)| wanted.are_in(answer, &state.about(plan.view)));
         Ok(all)
     }
 
@@ -45,24 +43,38 @@ impl Run<'_> {
         &self,
         index: &PublishedIndex<'_>,
         plan: &PrivatePlan,
-    ) -> Result<Stored> {
-        let mut all = self.manifests(index.about(plan.period, &plan.snapshot))?;
+    ) -> Result<Arc<Stored>> {
+        // One listing tells which of thousands of folders are still there.
+        let folders = names_in(&self.instance.answers_dir());
+        let ledger_head = index.history.head().to_owned();
+        let search = Search { wanted: WantedRows::of(plan), ledger_head, folders };
+        if let Some(found) = self.known.found_by(&search) {
+            return Ok(found);
+        }
+        let Search { wanted, folders, .. } = &search;
+        let published: Vec<Folder> = index.about(plan.period, &plan.snapshot).collect();
+        let published_count = published.len();
+        let mut found = self.manifests(published.into_iter(), folders)?;
+        // A lost file can come back without a change to the ledger or the listing.
+        let is_complete = found.len() == published_count;
         // An answer that took numbers from one about other rows is about neither.
         let mut others = BTreeSet::new();
-        all.retain(|(it, _)| {
-            let is_own = has_the_rows(it, &it.snapshot, plan)
-                && (it.coverage == plan.codes.coverage() || !reads_places(plan))
+        found.retain(|(it, _)| {
+            let is_own = wanted.are_in(it, &it.snapshot)
+                && wanted.have_the_coverage_of(it)
                 && !it.extends.iter().chain(&it.tops_up).any(|it| others.contains(it));
             others.extend((!is_own).then(|| it.id.clone()));
             is_own
         });
-        Ok(all)
+        let found = Arc::new(found);
+        if is_complete {
+            self.known.remember_search(search, &found);
+        }
+        Ok(found)
     }
 
     /// A lost folder blocks no other answer.
-    fn manifests(&self, folders: impl Iterator<Item = Folder>) -> Result<Stored> {
-        // One listing tells which of thousands of folders are still there.
-        let present = names_in(&self.instance.answers_dir());
+    fn manifests(&self, folders: impl Iterator<Item = Folder>, present: &Names) -> Result<Stored> {
         let read = folders.map(|folder| {
             let (path, digest) = &folder;
             let is_present = path.file_name().is_some_and(|name| present.contains(name));
@@ -87,32 +99,4 @@ pub(super) fn named_state(
         return Ok(None);
     }
     Ok(Vault::open(instance)?.record(plan.period).named_state)
-}
-
-/// Whether an answer that was measured on the `loaded` days has the view, the days and the selection of a plan.
-fn has_the_rows(answer: &Manifest, loaded: &str, plan: &PrivatePlan) -> bool {
-    let days = |loaded: &str, filters: &[Filter]| -> Vec<String> {
-        let named = filters.iter().find(|it| it.dimension == Dimension::Day);
-        let loaded = Days::of(loaded, &answer.period);
-        let all = loaded.iter().flat_map(Days::positions);
-        let all = all.map(|at| format!("{}-{:02}", answer.period, at + 1));
-        all.filter(|day| named.is_none_or(|it| it.bins.contains(day))).collect()
-    };
-    let has_all_days = |filters: &[Filter]| filters.iter().all(|it| it.dimension != Dimension::Day);
-    answer.question.as_ref().is_some_and(|it| {
-        let is_plainly_same =
-            loaded == plan.snapshot && has_all_days(&it.filters) && has_all_days(&plan.filters);
-        it.view == plan.view
-            && it.selection == *plan.selection()
-            && (is_plainly_same || days(loaded, &it.filters) == days(&plan.snapshot, &plan.filters))
-    })
-}
-
-/// Whether the coverage decides which rows a plan counts, or in which cells.
-fn reads_places(plan: &PrivatePlan) -> bool {
-    plan.passes().iter().any(|pass| {
-        let grouped = pass.marginals().flat_map(|it| it.1.by.iter().copied());
-        !matches!(pass.view, View::Subscriber | View::Visit)
-            || pass.filtered().chain(grouped).any(Dimension::is_home)
-    })
 }

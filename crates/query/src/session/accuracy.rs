@@ -116,8 +116,13 @@ impl QuerySession<'_> {
     /// Prices a question like the oldest default answer that contains it, so that no later release makes it a new question.
     fn take_stored(&self, planned: &mut Planned) -> Result<bool> {
         let (dearest, mut tried) = (planned.priced.clone(), BTreeSet::new());
-        for (answer, _) in self.run.answers(&dearest.plan)? {
-            let Some(halvings) = halvings_of(&answer, &dearest.plan).filter(|it| tried.insert(*it))
+        // Thousands of answers have a handful of prices.
+        let (answers, mut prices) = (self.run.shared_answers(&dearest.plan)?, BTreeSet::new());
+        for (answer, _) in answers.iter() {
+            if !prices.insert(answer.marginals.first().map(|table| &table.rho)) {
+                continue;
+            }
+            let Some(halvings) = halvings_of(answer, &dearest.plan).filter(|it| tried.insert(*it))
             else {
                 continue;
             };
