@@ -23,6 +23,9 @@ pub const BATCH: usize = 8_192;
 /// 128 people at least, so that turning from one table to the next costs little.
 const PEOPLE_MIN: usize = 128;
 
+/// 1,024 people at most: a person has ten rows or more in one table, and each row is copied twice on its way to a tally.
+const PEOPLE_MAX: usize = 1_024;
+
 /// The tables that a pass reads, and the lists of rows that it makes of them.
 #[derive(Default, Serialize, Deserialize)]
 pub struct Sources {
@@ -211,7 +214,7 @@ impl Sources {
         let mut block = Block::default();
         block.lists.resize(self.lists.len(), Rows::default());
         block.days.resize(self.days.len(), Vec::new());
-        let (size, mut next) = ((BATCH / tables.len().max(1)).max(PEOPLE_MIN), None);
+        let (size, mut next) = ((BATCH / tables.len().max(1)).clamp(PEOPLE_MIN, PEOPLE_MAX), None);
         let scans = files.people.iter().map(|it| it.scan(&it.columns_of_people(), range, size));
         for batch in scans.collect::<Result<Vec<_>>>()?.into_iter().flatten() {
             let Some(own) = people_of(&batch?, (range, next), &mut block.people)? else { continue };

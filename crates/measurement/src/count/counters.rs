@@ -157,7 +157,7 @@ impl Counts {
     /// Counts one more person in each of these cells; `room` is for their positions.
     #[inline]
     pub(super) fn count(&mut self, cells: impl Iterator<Item = u64>, room: &mut Vec<usize>) {
-        self.people.add_all(positions(cells, room), std::iter::repeat(1));
+        self.people.add_all(cells.map(position), std::iter::repeat(1), room);
     }
 
     /// Adds an amount to sum number `which` of each of these cells.
@@ -169,17 +169,11 @@ impl Counts {
         amounts: impl Iterator<Item = u64>,
         room: &mut Vec<usize>,
     ) {
-        self.sums[which].add_all(positions(cells, room), amounts);
+        self.sums[which].add_all(cells.map(position), amounts, room);
     }
 }
 
 #[inline]
-fn positions(cells: impl Iterator<Item = u64>, room: &mut Vec<usize>) -> &mut [usize] {
-    room.clear();
-    room.extend(cells.map(position));
-    room
-}
-
 fn position(cell: u64) -> usize {
     usize::try_from(cell).unwrap_or(usize::MAX)
 }

@@ -7,6 +7,9 @@ use serde::{Deserialize, Serialize};
 /// 16 counters: a page is one or two lines of the cache, and a full list takes a sixteenth more than a plain one.
 const PAGE: usize = 16;
 
+/// A list of at most this size, which a cache holds, gets all its pages once a quarter of them is made.
+const DENSE_BYTES_MAX: usize = 1 << 20;
+
 /// What is counted in.
 pub trait Counter: Copy + Default + PartialEq {
     /// The sum, or the greatest number if there is none.
@@ -37,6 +40,8 @@ pub struct Paged<T> {
     /// For each page, one more than its position among those that were made; or zero.
     places: Vec<u32>,
     pages: Vec<[T; PAGE]>,
+    /// Whether all pages are made, and lie in their own order. A position is then the index of its counter.
+    is_dense: bool,
 }
 
 /// A list between machines: its length, and the counters that are not zero.
@@ -45,7 +50,7 @@ type Sent<T> = (usize, Vec<(usize, T)>);
 impl<T: Counter> Paged<T> {
     /// So many counters at zero.
     pub fn zero(len: usize) -> Self {
-        Self { len, places: vec![0; len.div_ceil(PAGE)], pages: Vec::new() }
+        Self { len, places: vec![0; len.div_ceil(PAGE)], pages: Vec::new(), is_dense: false }
     }
 
     /// So many counters, with each amount added at its position.
@@ -84,15 +89,34 @@ impl<T: Counter> Paged<T> {
         }
     }
 
-    /// Adds each amount at its position, as [`Self::add`] does; the positions are overwritten.
-    ///
-    /// Pages and counters are seldom in a cache. In two short loops, the processor waits for many of them at once.
+    /// Adds each amount at its position, as [`Self::add`] does; `room` is for the positions.
     #[inline]
-    pub fn add_all(&mut self, positions: &mut [usize], amounts: impl Iterator<Item = T>) {
+    pub fn add_all(
+        &mut self,
+        positions: impl Iterator<Item = usize>,
+        amounts: impl Iterator<Item = T>,
+        room: &mut Vec<usize>,
+    ) {
+        if self.is_dense {
+            return add_each(&mut self.pages.as_flattened_mut()[..self.len], positions, amounts);
+        }
+        // Pages and counters are seldom in a cache. In two short loops, the processor waits for many of them at once.
+        room.clear();
+        room.extend(positions);
+        self.find_counters(room);
+        add_each(self.pages.as_flattened_mut(), room.iter().copied(), amounts);
+        if self.len * size_of::<T>() <= DENSE_BYTES_MAX && 4 * self.pages.len() >= self.places.len()
+        {
+            self.make_dense();
+        }
+    }
+
+    /// Replaces each position by the index of its counter, and makes the pages that are missing.
+    fn find_counters(&mut self, positions: &mut [usize]) {
         let (len, places) = (self.len, &mut self.places[..]);
         let mut made = u32::try_from(self.pages.len()).unwrap_or(u32::MAX);
         let index = |page: u32| usize::try_from(page).unwrap_or_default();
-        for at in &mut *positions {
+        for at in positions {
             let place = places.get_mut(*at / PAGE).filter(|_| *at < len);
             *at = place.map_or(usize::MAX, |place| {
                 if *place == 0 {
@@ -103,12 +127,13 @@ impl<T: Counter> Paged<T> {
             });
         }
         self.pages.resize(index(made), [T::default(); PAGE]);
-        let counters = self.pages.as_flattened_mut();
-        for (at, amount) in positions.iter().zip(amounts) {
-            if let Some(counter) = counters.get_mut(*at) {
-                *counter = counter.plus(amount);
-            }
-        }
+    }
+
+    fn make_dense(&mut self) {
+        let page = |place: &u32| self.page(*place).copied().unwrap_or([T::default(); PAGE]);
+        self.pages = self.places.iter().map(page).collect();
+        self.places.iter_mut().zip(1..).for_each(|(place, number)| *place = number);
+        self.is_dense = true;
     }
 
     /// The counters that are not zero, with their positions, ascending.
@@ -126,6 +151,20 @@ impl<T: Counter> Paged<T> {
     #[inline]
     fn page(&self, place: u32) -> Option<&[T; PAGE]> {
         self.pages.get(usize::try_from(place.checked_sub(1)?).ok()?)
+    }
+}
+
+/// Adds each amount to the counter with its index; nothing beyond the end.
+#[inline]
+fn add_each<T: Counter>(
+    counters: &mut [T],
+    indices: impl Iterator<Item = usize>,
+    amounts: impl Iterator<Item = T>,
+) {
+    for (at, amount) in indices.zip(amounts) {
+        if let Some(counter) = counters.get_mut(at) {
+            *counter = counter.plus(amount);
+        }
     }
 }
 
@@ -164,7 +203,7 @@ mod tests {
         for at in (0..500).map(|_| rng.usize(..len)).chain([0, 0, len - 1, len, len + 99]) {
             plain.get_mut(at).into_iter().for_each(|it| *it += 3);
             halves[at % 3 % 2].add(at, 1);
-            halves[at % 2].add_all(&mut [at, at], std::iter::repeat(1));
+            halves[at % 2].add_all([at, at].into_iter(), std::iter::repeat(1), &mut Vec::new());
         }
         let [mut all, other] = halves;
         all.merge(&Sent::from(other).into()).unwrap();
@@ -172,5 +211,23 @@ mod tests {
         assert!(all.bytes() < 8 * len / 20, "{}", all.bytes());
         assert!(all.some().eq(plain.into_iter().enumerate().filter(|it| it.1 > 0)));
         assert!(all.merge(&Paged::zero(len + 1)).is_none());
+    }
+
+    #[test]
+    fn a_small_list_keeps_its_counts_when_it_becomes_dense() {
+        let (mut rng, len) = (fastrand::Rng::with_seed(2), 1_003);
+        let (mut plain, mut paged) = (vec![0_u32; len], Paged::zero(len));
+        for round in 0..200 {
+            // Some positions lie beyond the end, within the last page too.
+            let positions = [rng.usize(..len + 40), rng.usize(..len), len];
+            for at in positions {
+                plain.get_mut(at).into_iter().for_each(|it| *it += 3);
+                paged.add(at, 1);
+            }
+            paged.add_all(positions.into_iter(), std::iter::repeat(2), &mut Vec::new());
+            assert!(paged.some().eq(plain.iter().copied().enumerate().filter(|it| it.1 > 0)));
+            assert!(round > 0 || !paged.is_dense);
+        }
+        assert!(paged.is_dense);
     }
 }

@@ -55,7 +55,7 @@ mod tests {
     fn a_stream_is_copied_once_its_scans_have_cost_as_much() {
         let scans_before_a_copy = |rows: u64, is_whole: bool| {
             let mut usage = Usage::default();
-            (1..).find(|_| {
+            (1..1_000).find(|_| {
                 usage.note_start();
                 if is_whole {
                     usage.note_whole_scan(rows);
