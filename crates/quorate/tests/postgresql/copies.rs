@@ -76,6 +76,14 @@ fn a_table_that_is_read_often_is_copied_and_follows_the_agreement() {
         }
         assert!(!is_streamed(&session, "residents").await);
 
+        // A row at a time pays only for the smallest stream of a small table, and the others follow it.
+        session.batch_execute("BEGIN").await.unwrap();
+        for _ in 0..SCANS {
+            session.batch_execute("TABLE web_audience LIMIT 1").await.unwrap();
+        }
+        assert!(!is_streamed(&session, "web_audience").await);
+        session.batch_execute("COMMIT").await.unwrap();
+
         // A sample needs the rows in the table itself, so the copies of its streams go.
         copy_during_a_transaction(&session, "presence").await;
         let copied = text(&session, &digest_of("presence")).await;

@@ -31,11 +31,12 @@ const ROWS_BEFORE_A_STATEMENT: u64 = 300_000;
 
 type Months = BTreeMap<Option<String>, TableMonth>;
 
-/// A stream whose scans have cost as much as a copy.
-struct BusyStream {
+struct StreamToCopy {
     slice: Slice,
     number: usize,
     rows: u64,
+    /// Whether its scans have cost as much as a copy.
+    repays_a_copy: bool,
 }
 
 impl PrivateDatabase {
@@ -68,17 +69,18 @@ impl PrivateDatabase {
             }
             let Some(source) = self.feed.table(&name) else { continue };
             let months = source.months()?;
-            let busy_streams = self.busy_streams(&name, &months);
+            let mut streams = self.streams_of(&name, &months);
             let all_rows = rows_of(&months);
-            // A table without children is the quickest to plan, but only an unread one can lose them.
-            if !busy_streams.is_empty()
-                && all_rows <= SMALL_TABLE_ROWS
-                && self.copied_rows() + all_rows <= ROWS_IF_READ_OFTEN
+            // A small table is copied at once. Drivers prepare a statement at its fifth use, and a transaction that stays
+            // open keeps that plan with the streams that are left.
+            if all_rows > SMALL_TABLE_ROWS || !streams.iter().any(|it| it.repays_a_copy) {
+                streams.retain(|it| it.repays_a_copy);
+            } else if self.copied_rows() + all_rows <= ROWS_IF_READ_OFTEN
                 && self.lay_out(&name, Layout::Copied, &source).await?
             {
                 continue;
             }
-            for BusyStream { slice, number, rows } in busy_streams {
+            for StreamToCopy { slice, number, rows, .. } in streams {
                 if copied_rows >= ROWS_BEFORE_A_STATEMENT {
                     break;
                 }
@@ -97,17 +99,18 @@ impl PrivateDatabase {
         Ok(())
     }
 
-    fn busy_streams(&self, name: &str, months: &Months) -> Vec<BusyStream> {
+    fn streams_of(&self, name: &str, months: &Months) -> Vec<StreamToCopy> {
         let table = self.tables.get(name).filter(|it| it.layout == Layout::Streams);
         let streamed = table.into_iter().flat_map(PrivateTable::streamed);
         streamed
-            .filter_map(|(slice, number)| {
+            .map(|(slice, number)| {
                 let usage = self.feed.usage(number);
                 // The stream of a withdrawn month stays, and has no rows.
                 let listed_rows =
                     months.get(&slice.month).map(|it| it.rows(slice.level.as_deref()));
                 let rows = usage.rows().or(listed_rows).unwrap_or_default();
-                usage.repays_a_copy(rows).then(|| BusyStream { slice: slice.clone(), number, rows })
+                let repays_a_copy = usage.repays_a_copy(rows);
+                StreamToCopy { slice: slice.clone(), number, rows, repays_a_copy }
             })
             .collect()
     }
