@@ -3,7 +3,8 @@
     python statements.py QUORATE [--beside OTHER] [--long-ledger PROGRAM]
 
 Each program serves a town of its own. A time includes the server's workers and its private PostgreSQL. "New text" is a
-statement that the server has not seen before. PROGRAM is the example `long_ledger`, which makes 10,000 ledger entries.
+statement that the server has not seen before. "First steps" are a new user's connection, and the first reads of a few
+tables, before any is copied. PROGRAM is the example `long_ledger`, which makes 10,000 ledger entries.
 Needs psycopg, adbc-driver-flightsql and pyarrow.
 """
 
@@ -16,7 +17,7 @@ import subprocess
 import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from itertools import count, islice, repeat
+from itertools import count, cycle, islice, repeat
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -25,11 +26,13 @@ import psycopg
 from record import record
 
 POSTGRES, HTTP, FLIGHT = 21480, 21481, 21482
+ADDRESS = f"host=127.0.0.1 port={POSTGRES} dbname=protected user=lab options=-cquorate.purpose=study"
 REPEATS = 50
 # The kernel counts in hundredths of a second, so a quick statement is sent until it has taken this long.
 MEASURED_MS = 500
-# By then the server has copied a small released table into the user's PostgreSQL.
-WARM_UP = 16
+# So many reads of a small table come from the releases' files, or make its copy.
+FIRST_READS = 4
+FIRST_TABLES = ["residents", "presence", "web_audience", "web_usage", "visitors", "trips"]
 STATEMENTS = {
     "a stored answer": "SELECT gender, COUNT(*) FROM subscriber WHERE age_band <> '75+' GROUP BY 1",
     "a refusal": "SELECT subscriber_id FROM subscriber",
@@ -90,7 +93,6 @@ def clients(password: str, token: str) -> Iterator[dict[str, IsAnswered]]:
     header = "adbc.flight.sql.rpc.call_header."
     options = {"username": "lab", "password": password, header + "database": "protected"}
     options[header + "purpose"] = "study"
-    address = f"host=127.0.0.1 port={POSTGRES} dbname=protected user=lab options=-cquorate.purpose=study"
 
     def over_postgresql(sql: str) -> bool:
         try:
@@ -114,7 +116,7 @@ def clients(password: str, token: str) -> Iterator[dict[str, IsAnswered]]:
                 return False
 
     with (
-        psycopg.connect(address, password=password, autocommit=True, prepare_threshold=None) as postgresql,
+        psycopg.connect(ADDRESS, password=password, autocommit=True, prepare_threshold=None) as postgresql,
         flight.connect(f"grpc://127.0.0.1:{FLIGHT}", db_kwargs=options, autocommit=True) as arrow,
     ):
         yield {"PostgreSQL": over_postgresql, "HTTP": over_http, "Flight SQL": over_flight}
@@ -130,13 +132,43 @@ def mean_ms(server: int, is_answered: IsAnswered, texts: Iterator[str], is_refus
     return round((processor_ms(server) - before) / sent, 2)
 
 
+def first_steps(server: int, password: str) -> dict[str, float]:
+    """With the driver's defaults: one transaction that stays open, and a statement is prepared once it repeats."""
+    started = settled_ms(server)
+    with psycopg.connect(ADDRESS, password=password) as session:
+
+        def is_answered(sql: str) -> bool:
+            return bool(session.execute(sql.encode()).fetchall())
+
+        is_answered("SELECT 1")
+        connected = settled_ms(server)
+        reads = [f"SELECT people FROM released.{table} LIMIT 1" for table in FIRST_TABLES] * FIRST_READS
+        for sql in reads:
+            is_answered(sql)
+        first_read = (processor_ms(server) - connected) / len(reads)
+        later_read = mean_ms(server, is_answered, cycle(reads), is_refused=False)
+    return {"connection": round(connected - started), "first read": round(first_read, 1), "later read": later_read}
+
+
+def settled_ms(server: int) -> float:
+    """The processor time once the server is idle: it starts a spare PostgreSQL behind each new user."""
+    before, now = -1.0, processor_ms(server)
+    while now != before:
+        time.sleep(0.5)
+        before, now = now, processor_ms(server)
+    return now
+
+
 def measure(server: int, protocols: dict[str, IsAnswered]) -> Iterator[dict[str, object]]:
     numbers = count()
+    # A server trusts its listing of the stored answers once that folder has stood still for two seconds.
+    for _ in range(FIRST_READS):
+        protocols["PostgreSQL"](STATEMENTS["a stored answer"])
+    time.sleep(3)
     for name, sql in STATEMENTS.items():
-        for _ in range(WARM_UP):
-            protocols["PostgreSQL"](sql)
         for protocol, is_answered in protocols.items():
-            is_answered(sql)
+            for _ in range(FIRST_READS):
+                is_answered(sql)
             new_texts = map(sql.replace(" FROM", " AS n{} FROM").format, numbers)
             kinds: dict[str, Iterator[str]] = {"repeated": repeat(sql), "new text": new_texts}
             times = {kind: mean_ms(server, is_answered, texts, name == "a refusal") for kind, texts in kinds.items()}
@@ -150,12 +182,14 @@ def main() -> None:
     parser.add_argument("--long-ledger", type=Path)
     given = parser.parse_args()
     programs = {"quorate": given.quorate, "other": given.beside}
-    found = {}
+    found: dict[str, object] = {}
     for who, program in ((who, it.resolve()) for who, it in programs.items() if it):
         with TemporaryDirectory() as name:
             folder = Path(name)
             os.environ["XDG_STATE_HOME"] = str(folder / "state")
             password, token = prepare(program, folder, given.long_ledger)
+            with served(program, folder) as server:
+                found[f"first steps of {who}"] = first_steps(server, password)
             with served(program, folder) as server, clients(password, token) as protocols:
                 found[who] = list(measure(server, protocols))
     record("statements.py QUORATE" + " --long-ledger PROGRAM" * bool(given.long_ledger), found)

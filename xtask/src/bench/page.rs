@@ -35,6 +35,7 @@ fn page(root: &Path) -> Result<String, Box<dyn Error>> {
             "statements",
             statements["quorate"].as_array().into_iter().flatten().map(statement).collect(),
         ),
+        ("first steps", first_steps(&statements["first steps of quorate"])),
         ("people", whole(&w1["people"])),
         ("visits", whole(&w1["visits"])),
         ("w1", table::of(&w1["runs"])),
@@ -79,10 +80,19 @@ fn loading(result: &Value) -> String {
 fn statement(times: &Value) -> String {
     let names =
         ["statement", "protocol"].map(|key| times[key].as_str().unwrap_or_default().to_owned());
-    row(names.into_iter().chain(
-        ["repeated", "new text"]
-            .map(|key| format!("{:.1}", times[key].as_f64().unwrap_or_default())),
-    ))
+    row(names.into_iter().chain(["repeated", "new text"].map(|key| milliseconds(&times[key]))))
+}
+
+fn first_steps(times: &Value) -> String {
+    row([
+        whole(&times["connection"]),
+        milliseconds(&times["first read"]),
+        milliseconds(&times["later read"]),
+    ])
+}
+
+fn milliseconds(time: &Value) -> String {
+    format!("{:.1}", time.as_f64().unwrap_or_default())
 }
 
 fn command(result: &Value) -> String {
