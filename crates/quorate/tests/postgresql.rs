@@ -33,6 +33,8 @@ mod limits;
 mod logs;
 #[path = "postgresql/mirror.rs"]
 mod mirror;
+#[path = "postgresql/open_transactions.rs"]
+mod open_transactions;
 #[path = "postgresql/statements.rs"]
 mod statements;
 #[path = "postgresql/withdrawal.rs"]

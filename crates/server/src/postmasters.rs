@@ -497,6 +497,12 @@ impl Postmaster {
         .await
     }
 
+    /// Whether a table got other children while a session's transaction had read it, since the last call.
+    pub async fn take_outdated_plans(&self, database: Database, session: i32) -> bool {
+        let mut all = self.own.lock().await;
+        all.get_mut(database.name()).is_some_and(|own| own.outdated_sessions.remove(&session))
+    }
+
     /// Gets the tables ready that a statement names, and says why it must fail if it must.
     ///
     /// # Errors

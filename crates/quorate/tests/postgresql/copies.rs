@@ -8,9 +8,9 @@ use tokio_postgres::Client;
 use super::{PASSWORD, Serving, add_user, operator, programs};
 
 /// So many whole scans pay for a copy of any stream, which the next statement finds.
-const SCANS: usize = 4;
+pub const SCANS: usize = 4;
 
-async fn connect(serving: &Serving, user: &str) -> Client {
+pub async fn connect(serving: &Serving, user: &str) -> Client {
     let address = format!(
         "host=127.0.0.1 port={} dbname=quorate user={user} password='{PASSWORD}'",
         serving.port
@@ -24,7 +24,7 @@ fn digest_of(table: &str) -> String {
     )
 }
 
-async fn text(session: &Client, sql: &str) -> String {
+pub async fn text(session: &Client, sql: &str) -> String {
     session.query_one(sql, &[]).await.unwrap().get(0)
 }
 

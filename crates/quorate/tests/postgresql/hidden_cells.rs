@@ -20,13 +20,13 @@ const CELLS: [&str; 3] = [
 
 const FIGURES: &str = "SELECT count(people), sum(people), sum(people_weighted) FROM daily_presence";
 
-fn run(folder: &Path, words: &str) -> Value {
+pub fn run(folder: &Path, words: &str) -> Value {
     let output = quorate(folder, &words.split(' ').chain(["--json"]).collect::<Vec<_>>());
     assert!(output.status.success(), "{words}: {}", String::from_utf8_lossy(&output.stderr));
     serde_json::from_slice(&output.stdout).unwrap()
 }
 
-fn edit(file: &Path, from: &str, to: &str) {
+pub fn edit(file: &Path, from: &str, to: &str) {
     let text = fs::read_to_string(file).unwrap();
     assert!(text.contains(from), "{from}");
     fs::write(file, text.replacen(from, to, 1)).unwrap();

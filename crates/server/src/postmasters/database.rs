@@ -2,7 +2,7 @@
 
 mod layouts;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -70,6 +70,8 @@ pub(super) struct PrivateDatabase {
     first_layout: Layout,
     tables: BTreeMap<String, PrivateTable>,
     followed: Option<Followed>,
+    /// The sessions that must discard their plans before their next statement; see [`Self::note_outdated_plans`].
+    pub outdated_sessions: BTreeSet<i32>,
 }
 
 pub(super) async fn connect(folder: &Path, database: Database) -> Result<Client, DatabaseError> {
@@ -122,6 +124,7 @@ impl PrivateDatabase {
             first_layout,
             tables: BTreeMap::new(),
             followed: None,
+            outdated_sessions: BTreeSet::new(),
         })
     }
 
@@ -196,6 +199,7 @@ impl PrivateDatabase {
         }
         self.client.batch_execute(&sql).await.map_err(failed)?;
         self.tables = tables;
+        self.note_outdated_plans().await?;
         if !replaced.is_empty() {
             // Streams have no snapshots, so such a session would mix the rows of two releases.
             let readers = format!(
@@ -205,6 +209,19 @@ impl PrivateDatabase {
             self.end_sessions(&reading.role, &readers).await.map_err(failed)?;
         }
         Ok(is_complete)
+    }
+
+    /// Notes the sessions whose plans may list a table's former children, after a new month or a copy.
+    ///
+    /// PostgreSQL learns that a plan is outdated when a transaction begins or takes a new lock (`LockRelationOid`). A prepared
+    /// statement that is repeated in one transaction does neither, and many drivers never end theirs.
+    /// A transaction without a lock has read nothing, and is left alone: it may still want to set its isolation level.
+    async fn note_outdated_plans(&mut self) -> Result<()> {
+        let readers = "SELECT DISTINCT pid FROM pg_locks JOIN pg_database ON pg_database.oid = database \
+                       WHERE datname = current_database() AND locktype = 'relation' AND pid <> pg_backend_pid()";
+        let readers = self.client.query(readers, &[]).await.map_err(failed)?;
+        self.outdated_sessions = readers.iter().map(|reader| reader.get("pid")).collect();
+        Ok(())
     }
 
     /// Drops the tables that are gone or have other columns now, and ends the sessions that are in the way.

@@ -151,7 +151,7 @@ impl PrivateTable {
     /// `NO INHERIT` would wait for every transaction that has read the stream, and many drivers never end theirs. So the
     /// stream's row of `pg_inherits` is deleted instead. That is safe:
     /// - The planner lists a table's children in one snapshot, so it finds either the stream or the copy.
-    /// - A plan from before keeps the stream, which stays and has the same rows. A new child makes PostgreSQL plan again.
+    /// - A plan from before keeps the stream, which stays and has the same rows, until its session's next statement.
     /// - The copy's rows are frozen, so that a transaction with an older snapshot sees them too.
     pub fn copy_stream(&mut self, slice: &Slice, number: usize, feed: &Feed) -> String {
         self.copies.insert(slice.clone(), number);

@@ -1,4 +1,4 @@
-//! This server's own statements in a relayed session: its state, and dry runs.
+//! This server's own statements in a relayed session: its state, dry runs, and the end of outdated plans.
 
 use std::io;
 
@@ -123,7 +123,7 @@ pub fn bind((portal, statement): (&str, &str), into: &mut BytesMut) -> io::Resul
     bound.map_err(|_| io::Error::from(io::ErrorKind::InvalidInput))
 }
 
-/// The name of the statement that queries the state, and of a portal that is created as a test.
+/// The name of this server's own statement, and of a portal that is created as a test.
 const OWN: &str = "state of quorate";
 
 const PROBE: &str = "probe of quorate";
@@ -147,15 +147,33 @@ impl Database<'_> {
         names: &Names,
         (probe, is_alone): (Probe, bool),
     ) -> PgWireResult<Option<Vec<Option<String>>>> {
+        let views = query::view::ALL.map(|it| it.name).join(",");
+        let sql = format!("{}, {}", STATE.replace("VIEWS", &views), names.asked());
+        Ok(self.run(&sql, probe, is_alone).await?)
+    }
+
+    /// Has the session plan its prepared statements anew. False if that fails, of which the client hears as in [`Self::state`].
+    ///
+    /// # Errors
+    /// An I/O error.
+    pub async fn discard_plans(&mut self, is_alone: bool) -> io::Result<bool> {
+        Ok(self.run("DISCARD PLANS", Probe::default(), is_alone).await?.is_some())
+    }
+
+    /// Runs a statement and a probe out of the client's sight, and returns the statement's first row.
+    async fn run(
+        &mut self,
+        sql: &str,
+        probe: Probe,
+        is_alone: bool,
+    ) -> io::Result<Option<Vec<Option<String>>>> {
         let (told, hears) = oneshot::channel();
         let mut text = BytesMut::new();
         if self.relay.has_failed() {
             return Ok(None);
         }
-        let views = query::view::ALL.map(|it| it.name).join(",");
-        let asked = format!("{}, {}", STATE.replace("VIEWS", &views), names.asked());
         let closes = 2 + probe.closes;
-        frontend::parse(OWN, &asked, [], &mut text)?;
+        frontend::parse(OWN, sql, [], &mut text)?;
         bind((OWN, OWN), &mut text)?;
         frontend::execute(OWN, 0, &mut text)?;
         frontend::close(b'P', OWN, &mut text)?;

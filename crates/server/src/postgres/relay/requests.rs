@@ -118,6 +118,14 @@ impl Relay {
                 None => (kind, message),
             };
             self.hears(kind, &message, released.as_deref());
+            if released.is_some() && self.has_outdated_plans().await {
+                let is_whole_series = matches!(kind, b'Q' | b'F');
+                let mut own = Database { relay: self, says: &mut database };
+                // If it is cancelled, its error and the end of its series are the client's answer.
+                if !own.discard_plans(is_whole_series).await? && is_whole_series {
+                    continue;
+                }
+            }
             tables = released.or(tables);
             let message = rewritten(kind, message, |sql| tables.as_ref()?.with_districts(sql));
             let instead = match &mut questions {
@@ -258,6 +266,17 @@ impl Relay {
             wrong::info("ERROR", wrong::QUERY_CANCELED, "canceling statement due to user request")
         });
         Ok((Some(released), cancellation.or(refusal)))
+    }
+
+    /// Whether the session's open transaction may have plans that lack a new month or a new copy.
+    async fn has_outdated_plans(&self) -> bool {
+        let transaction = self.asked().state.transaction;
+        // A failed transaction runs nothing, but may return to a savepoint; it is asked again then.
+        let Some(postmaster) = self.postmaster.get().filter(|_| transaction != b'E') else {
+            return false;
+        };
+        let is_outdated = postmaster.take_outdated_plans(self.asker.database, self.process.0).await;
+        is_outdated && transaction == b'T'
     }
 
     /// Gets the released tables ready that a message names.

@@ -39,6 +39,13 @@ struct StreamToCopy {
     repays_a_copy: bool,
 }
 
+/// A table whose copied streams could make room.
+struct Candidate {
+    name: String,
+    copied_rows: u64,
+    last_named: Option<Instant>,
+}
+
 impl PrivateDatabase {
     /// Gives the tables that a text names the layout that suits it, and says why the text must fail if it must.
     pub async fn prepare(&mut self, text: &str) -> Result<Option<String>> {
@@ -71,8 +78,7 @@ impl PrivateDatabase {
             let months = source.months()?;
             let mut streams = self.streams_of(&name, &months);
             let all_rows = rows_of(&months);
-            // A small table is copied at once. Drivers prepare a statement at its fifth use, and a transaction that stays
-            // open keeps that plan with the streams that are left.
+            // A small table is copied at once: each of its streams would take several more scans to pay for itself.
             if all_rows > SMALL_TABLE_ROWS || !streams.iter().any(|it| it.repays_a_copy) {
                 streams.retain(|it| it.repays_a_copy);
             } else if self.copied_rows() + all_rows <= ROWS_IF_READ_OFTEN
@@ -95,6 +101,9 @@ impl PrivateDatabase {
                     copied_rows += rows;
                 }
             }
+        }
+        if copied_rows > 0 {
+            self.note_outdated_plans().await?;
         }
         Ok(())
     }
@@ -158,17 +167,18 @@ impl PrivateDatabase {
     /// Whether so many further rows of a table fit under a limit. If need be, other tables lose the copies of their
     /// streams, the longest unused first. A whole copy stays, because a prepared statement may sample it.
     async fn make_room(&mut self, name: &str, rows: u64, rows_max: u64) -> Result<bool> {
-        let mut others: Vec<(&String, &PrivateTable)> = self.tables.iter().collect();
-        others.retain(|(other, table)| {
-            *other != name && table.layout == Layout::Streams && table.copied_rows(&self.feed) > 0
-        });
-        let spare_rows: u64 = others.iter().map(|(_, table)| table.copied_rows(&self.feed)).sum();
-        if self.copied_rows().saturating_sub(spare_rows) + rows > rows_max {
-            return Ok(false);
-        }
-        others.sort_by_key(|(_, table)| table.last_named);
-        let others: Vec<String> = others.into_iter().map(|(other, _)| other.clone()).collect();
-        for other in others {
+        let others = self.tables.iter().filter(|(other, _)| *other != name);
+        let candidates =
+            others.filter(|(_, table)| table.layout == Layout::Streams).map(|(other, table)| {
+                Candidate {
+                    name: other.clone(),
+                    copied_rows: table.copied_rows(&self.feed),
+                    last_named: table.last_named,
+                }
+            });
+        let missing_rows = (self.copied_rows() + rows).saturating_sub(rows_max);
+        for other in eviction_order(candidates.collect(), missing_rows) {
+            // A table that a transaction has read keeps its copies, and the next is tried.
             if self.copied_rows() + rows > rows_max
                 && let Some(source) = self.feed.table(&other)
             {
@@ -206,4 +216,41 @@ impl PrivateDatabase {
 
 fn rows_of(months: &Months) -> u64 {
     months.values().map(|month| month.rows(None)).sum()
+}
+
+/// The tables that have copies to lose, the longest unused first; none if all together would not free the missing rows.
+fn eviction_order(mut candidates: Vec<Candidate>, missing_rows: u64) -> Vec<String> {
+    if candidates.iter().map(|table| table.copied_rows).sum::<u64>() < missing_rows {
+        return Vec::new();
+    }
+    candidates.retain(|table| table.copied_rows > 0);
+    candidates.sort_by_key(|table| table.last_named);
+    candidates.into_iter().map(|table| table.name).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use std::time::Duration;
+
+    use super::*;
+
+    #[test]
+    fn the_longest_unused_copies_go_first_and_none_in_vain() {
+        let start = Instant::now();
+        let table = |name: &str, copied_rows, second: Option<u64>| Candidate {
+            name: name.to_owned(),
+            copied_rows,
+            last_named: second.map(|it| start + Duration::from_secs(it)),
+        };
+        let tables = || {
+            vec![
+                table("recent", 500, Some(9)),
+                table("without_copies", 0, Some(1)),
+                table("old", 300, Some(2)),
+                table("only_behind_a_view", 200, None),
+            ]
+        };
+        assert_eq!(eviction_order(tables(), 1_000), ["only_behind_a_view", "old", "recent"]);
+        assert!(eviction_order(tables(), 1_001).is_empty());
+    }
 }
