@@ -171,6 +171,8 @@ governed() {
     json ledger resume --count-all --reason test
     json lab run --quick --attack averaging
     json demo --dir ../demo --subscribers 1000 --days 1 --months 1 --fixed-prices --no-serve
+    # Noise may hide every figure of so small a town, which then has no distance from the truth.
+    json demo --dir ../larger --subscribers 4000 --days 1 --months 1 --fixed-prices --no-serve
 }
 
 # Starts a server, which runs until the story ends, and waits for its first JSON.
