@@ -17,6 +17,11 @@ use crate::tools::POSTGRESQL;
 /// The tests of the protocols, which run a second time with the private PostgreSQL that the packages use.
 const WIRES: &str = "server/wires";
 
+/// The long ones among them that need not run both ways, unless all cases are asked for. The first four do not depend on
+/// what computes a statement, and `query/questions` runs the files of statements on the built-in engine.
+const ONLY_WITH_POSTGRESQL: [&str; 5] =
+    ["wires::fuzz::", "wires::monitoring::", "wires::places::", "wires::trail::", "wires::files::"];
+
 /// A process that runs tests.
 struct Job {
     name: String,
@@ -41,6 +46,9 @@ pub(super) fn run(
     again.name += " (private PostgreSQL)";
     again.command.env("QUORATE_WIRES", "postgresql");
     if tools.iter().any(|it| it.0 == POSTGRESQL.name) {
+        if std::env::var_os("QUORATE_ALL_CASES").is_none() {
+            jobs[at].command.args(ONLY_WITH_POSTGRESQL.into_iter().flat_map(|it| ["--skip", it]));
+        }
         jobs.insert(at, again);
     } else {
         summary.skips.insert(Skip { need: POSTGRESQL.need.into(), what: again.name });
