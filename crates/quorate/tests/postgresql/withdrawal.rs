@@ -9,7 +9,7 @@ use tokio::runtime::Runtime;
 use super::mirror::{owned, succeeds};
 use super::{PASSWORD, Postgres, Serving, add_user, operator, program};
 
-fn withdraw(data: &Path, release: &str) {
+pub fn withdraw(data: &Path, release: &str) {
     let mut command = Command::new(program());
     command.args(["release", "withdraw", release, "--by", "olga", "--reason", "wrong homes"]);
     let mut running =

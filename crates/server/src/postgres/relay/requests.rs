@@ -73,7 +73,12 @@ impl Relay {
         mut questions: Option<Questions>,
     ) -> io::Result<()> {
         let mut tables: Option<Arc<Released>> = None;
+        let mut previous_kind = 0;
         while let Some((kind, length)) = client.head().await? {
+            // A `Bind` right after a `Parse` belongs to the same statement.
+            let is_new_statement =
+                matches!(kind, b'Q' | b'P') || kind == b'B' && previous_kind != b'P';
+            previous_kind = kind;
             if length > MESSAGE_MOST {
                 let what =
                     format!("a message has {length} bytes, but at most {MESSAGE_MOST} are allowed");
@@ -108,7 +113,7 @@ impl Relay {
                 }
             }
             self.asked().waits = true;
-            let (released, failure) = match self.begins(kind, &message).await {
+            let (released, failure) = match self.begins(kind, &message, is_new_statement).await {
                 Ok(begun) => begun,
                 Err(cause) => return self.end(wrong::last(&cause)).await,
             };
@@ -117,8 +122,9 @@ impl Relay {
                 Some(cause) => self.failing(kind, message, cause)?,
                 None => (kind, message),
             };
+            let has_outdated_plans = is_new_statement && self.has_outdated_plans().await;
             self.hears(kind, &message, released.as_deref());
-            if released.is_some() && self.has_outdated_plans().await {
+            if has_outdated_plans {
                 let is_whole_series = matches!(kind, b'Q' | b'F');
                 let mut own = Database { relay: self, says: &mut database };
                 // If it is cancelled, its error and the end of its series are the client's answer.
@@ -139,6 +145,9 @@ impl Relay {
                 }
                 None => None,
             };
+            if !instead.as_ref().is_some_and(|it| it.is_over) {
+                self.expect_reply(kind);
+            }
             match instead {
                 // Nothing remains of a text for which the client has already received an error.
                 Some(instead) => database.write_all(&instead.messages).await?,
@@ -148,7 +157,7 @@ impl Relay {
         Ok(())
     }
 
-    /// What is sent to the database in place of a message that contains a question; records the expected replies.
+    /// What is sent to the database in place of a message that contains a question.
     async fn instead(
         &self,
         questions: &mut Questions,
@@ -170,9 +179,13 @@ impl Relay {
         if let Some(instead) = &mut instead {
             self.heeds(instead);
         }
+        Ok(instead)
+    }
+
+    /// Records the reply that a client's message gets, to tell it from those to this server's own statements.
+    fn expect_reply(&self, kind: u8) {
         let mut asked = self.asked();
         match kind {
-            _ if instead.as_ref().is_some_and(|it| it.is_over) => {}
             b'P' | b'C' => asked.replies.push_back(Reply::Done { is_told: true }),
             b'Q' | b'S' | b'F' => {
                 asked.replies.push_back(Reply::End);
@@ -180,8 +193,6 @@ impl Relay {
             }
             _ => {}
         }
-        drop(asked);
-        Ok(instead)
     }
 
     /// The answer to a message, if it is a question; `None` when it is cancelled.
@@ -226,12 +237,15 @@ impl Relay {
         &self,
         kind: u8,
         message: &Bytes,
+        is_new_statement: bool,
     ) -> Result<(Option<Arc<Released>>, Option<ErrorInfo>)> {
+        // The series has its turn. But it may have been open for hours: drivers leave one with a `Flush`.
         if self.asked().busy.is_some() {
-            if matches!(kind, b'Q' | b'E') {
+            if is_new_statement || kind == b'E' {
                 self.reader.check()?;
             }
-            return Ok((None, self.prepare(kind, message).await?));
+            let released = if is_new_statement { Some(self.follow().await?) } else { None };
+            return Ok((released, self.prepare(kind, message).await?));
         }
         let (user, limits) = (self.asker.user.name.as_str(), &self.service.limits);
         let mut cancelled = std::pin::pin!(self.cancels.notified());
@@ -240,12 +254,7 @@ impl Relay {
             () = &mut cancelled => None,
         };
         self.reader.check()?;
-        let ended = || {
-            Error::fault(Code::F18, "your PostgreSQL instance has ended").remedy("connect again")
-        };
-        let postmaster = self.postmaster.get().filter(|it| it.lives()).ok_or_else(ended)?;
-        let released =
-            self.service.follow(postmaster, &self.asker, &self.reader, self.process.0).await?;
+        let released = self.follow().await?;
         let refusal = self.prepare(kind, message).await?;
         // Without a turn it is like one that sleeps: whatever follows it needs a slot to compute.
         let (now, computed, waited) = (Instant::now(), self.computed(), turn.is_none());
@@ -268,15 +277,27 @@ impl Relay {
         Ok((Some(released), cancellation.or(refusal)))
     }
 
+    /// Brings the database up to what is published now.
+    async fn follow(&self) -> Result<Arc<Released>> {
+        let ended = || {
+            Error::fault(Code::F18, "your PostgreSQL instance has ended").remedy("connect again")
+        };
+        let postmaster = self.postmaster.get().filter(|it| it.lives()).ok_or_else(ended)?;
+        self.service.follow(postmaster, &self.asker, &self.reader, self.process.0).await
+    }
+
     /// Whether the session's open transaction may have plans that lack a new month or a new copy.
     async fn has_outdated_plans(&self) -> bool {
-        let transaction = self.asked().state.transaction;
-        // A failed transaction runs nothing, but may return to a savepoint; it is asked again then.
-        let Some(postmaster) = self.postmaster.get().filter(|_| transaction != b'E') else {
-            return false;
+        let (can_run, is_in_transaction) = {
+            let asked = self.asked();
+            let transaction = asked.state.transaction;
+            // A failed transaction runs nothing, and a series that is still being answered may fail. The next statement
+            // asks again, since the client may return to a savepoint.
+            (transaction != b'E' && asked.whole == 0, transaction == b'T' || asked.begun)
         };
-        let is_outdated = postmaster.take_outdated_plans(self.asker.database, self.process.0).await;
-        is_outdated && transaction == b'T'
+        let Some(postmaster) = self.postmaster.get().filter(|_| can_run) else { return false };
+        postmaster.take_outdated_plans(self.asker.database, self.process.0).await
+            && is_in_transaction
     }
 
     /// Gets the released tables ready that a message names.
