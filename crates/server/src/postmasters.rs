@@ -503,6 +503,16 @@ impl Postmaster {
         all.get_mut(database.name()).is_some_and(|own| own.outdated_sessions.remove(&session))
     }
 
+    /// Whether a session's transaction has read a table.
+    ///
+    /// # Errors
+    /// `F18` when PostgreSQL refuses.
+    pub async fn holds_tables(&self, database: Database, session: i32) -> Result<bool> {
+        let all = self.own.lock().await;
+        let Some(own) = all.get(database.name()) else { return Ok(false) };
+        Ok(own.sessions_that_hold_tables().await?.contains(&session))
+    }
+
     /// Gets the tables ready that a statement names, and says why it must fail if it must.
     ///
     /// # Errors

@@ -1,33 +1,116 @@
 //! Many drivers prepare what they repeat, and never end their transaction. Such a statement follows copies, months and withdrawals.
 
-use std::io::Write;
+use std::io::{Read, Write};
 use std::net::TcpStream;
 use std::path::Path;
+use std::time::Duration;
 
 use tempfile::TempDir;
 use tokio::runtime::Runtime;
-use tokio_postgres::{Client, Config, NoTls, SimpleQueryMessage, Statement};
+use tokio_postgres::{Config, NoTls};
 
-use super::copies::{SCANS, connect, text};
+use super::copies::SCANS;
 use super::hidden_cells::{edit, run};
 use super::withdrawal::withdraw;
 use super::{PASSWORD, Serving, add_user, programs};
 
 const MONTHS: &str = "SELECT string_agg(DISTINCT period, ' ' ORDER BY period) FROM residents";
 
-/// A message that leaves a series of messages open. psycopg ends a pipeline with it, and asyncpg prepares with it.
-const FLUSH: &[u8] = b"H\0\0\0\x04";
+const BOTH_MONTHS: [&str; 1] = ["2026-10 2026-11"];
 
-/// A session, and its socket for messages that this driver never sends.
-async fn connect_with_socket(serving: &Serving) -> (Client, TcpStream) {
-    let socket = TcpStream::connect(format!("127.0.0.1:{}", serving.port)).unwrap();
-    socket.set_nonblocking(true).unwrap();
-    let stream = tokio::net::TcpStream::from_std(socket.try_clone().unwrap()).unwrap();
-    let mut config = Config::new();
-    config.user("olga").password(PASSWORD).dbname("quorate");
-    let (session, connection) = config.connect_raw(stream, NoTls).await.unwrap();
-    tokio::spawn(connection);
-    (session, socket)
+/// A session that sends each message as the test says, because no single driver uses all these orders.
+struct Session {
+    socket: TcpStream,
+}
+
+impl Session {
+    fn connect(serving: &Serving) -> Self {
+        let socket = TcpStream::connect(format!("127.0.0.1:{}", serving.port)).unwrap();
+        socket.set_nonblocking(true).unwrap();
+        Runtime::new().unwrap().block_on(async {
+            let stream = tokio::net::TcpStream::from_std(socket.try_clone().unwrap()).unwrap();
+            let mut config = Config::new();
+            config.user("olga").password(PASSWORD).dbname("quorate");
+            // The driver only logs in.
+            drop(config.connect_raw(stream, NoTls).await.unwrap());
+        });
+        socket.set_nonblocking(false).unwrap();
+        socket.set_read_timeout(Some(Duration::from_mins(2))).unwrap();
+        Self { socket }
+    }
+
+    /// A session whose open transaction has planned the prepared statement `months`.
+    fn with_plan(serving: &Serving) -> Self {
+        let mut session = Self::connect(serving);
+        let text = format!("BEGIN; PREPARE months AS {MONTHS}; EXECUTE months");
+        assert_eq!(session.ask(&text), ["2026-10"]);
+        session
+    }
+
+    /// The same, whose transaction has then failed after the savepoint `before`.
+    fn failed(serving: &Serving) -> Self {
+        let mut session = Self::with_plan(serving);
+        assert_eq!(session.ask("SAVEPOINT before; SELECT 1 / 0"), ["error 22012"]);
+        session
+    }
+
+    fn send(&mut self, kind: u8, body: &str) -> &mut Self {
+        let length = u32::try_from(body.len() + 4).unwrap().to_be_bytes();
+        self.socket.write_all(&[&[kind][..], &length, body.as_bytes()].concat()).unwrap();
+        self
+    }
+
+    fn query(&mut self, text: &str) -> &mut Self {
+        self.send(b'Q', &format!("{text}\0"))
+    }
+
+    /// Binds and executes a prepared statement.
+    fn execute(&mut self, name: &str) -> &mut Self {
+        self.send(b'B', &format!("\0{name}\0\0\0\0\0\0\0")).send(b'E', "\0\0\0\0\0")
+    }
+
+    fn parse_and_execute(&mut self, text: &str) -> &mut Self {
+        self.send(b'P', &format!("\0{text}\0\0\0")).execute("")
+    }
+
+    /// Leaves the series open. psycopg ends a pipeline with this, and asyncpg prepares with it.
+    fn flush(&mut self) -> &mut Self {
+        self.send(b'H', "")
+    }
+
+    fn sync(&mut self) -> &mut Self {
+        self.send(b'S', "")
+    }
+
+    /// The values and the errors of the next series; each row has one column.
+    fn answer(&mut self) -> Vec<String> {
+        let mut lines = Vec::new();
+        loop {
+            let mut head = [0; 5];
+            self.socket.read_exact(&mut head).unwrap();
+            let [kind, length @ ..] = head;
+            let mut body = vec![0; usize::try_from(u32::from_be_bytes(length)).unwrap() - 4];
+            self.socket.read_exact(&mut body).unwrap();
+            match kind {
+                b'D' => lines.push(String::from_utf8_lossy(&body[6..]).into_owned()),
+                b'E' => {
+                    let fields = String::from_utf8_lossy(&body);
+                    let state = fields.split('\0').find_map(|field| field.strip_prefix('C'));
+                    lines.push(format!("error {}", state.unwrap()));
+                }
+                b'Z' => return lines,
+                _ => {}
+            }
+        }
+    }
+
+    fn ask(&mut self, text: &str) -> Vec<String> {
+        self.query(text).answer()
+    }
+
+    fn reads_a_stream(&mut self) -> bool {
+        self.ask("EXPLAIN ANALYZE EXECUTE months").iter().any(|line| line.contains("Foreign Scan"))
+    }
 }
 
 /// Returns the release's id.
@@ -40,18 +123,6 @@ fn release_residents(root: &Path, month: &str) -> String {
     let releases = std::fs::read_dir(root.join("data/releases")).unwrap();
     let mut ids = releases.map(|it| it.unwrap().file_name().into_string().unwrap());
     ids.find(|id| id.starts_with(&format!("residents-{month}"))).unwrap()
-}
-
-async fn execute(session: &Client, prepared: &Statement) -> String {
-    session.query_one(prepared, &[]).await.unwrap().get(0)
-}
-
-/// Runs the statement that was prepared as `months`, over the simple protocol.
-async fn reads_a_stream(session: &Client) -> bool {
-    let plan = session.simple_query("EXPLAIN ANALYZE EXECUTE months").await.unwrap();
-    plan.iter().any(|message| {
-        matches!(message, SimpleQueryMessage::Row(line) if line.get(0).unwrap().contains("Foreign Scan"))
-    })
 }
 
 #[test]
@@ -70,37 +141,53 @@ fn a_statement_follows_what_happened_while_its_transaction_or_series_was_open() 
     add_user(&data, "olga", &["officer"]);
     let serving = Serving::start(&data, programs, true);
     serving.until_ready("olga");
-    Runtime::new().unwrap().block_on(async {
-        let (reader, mut socket) = connect_with_socket(&serving).await;
-        reader.batch_execute(&format!("BEGIN; PREPARE months AS {MONTHS}")).await.unwrap();
-        assert!(reads_a_stream(&reader).await);
-        for _ in 0..SCANS {
-            reads_a_stream(&reader).await;
-        }
-        assert!(!reads_a_stream(&reader).await, "its plan has the copies");
 
-        let (recovering, idle) = (connect(&serving, "olga").await, connect(&serving, "olga").await);
-        idle.batch_execute("BEGIN").await.unwrap();
-        recovering.batch_execute("BEGIN").await.unwrap();
-        let of_reader = reader.prepare(MONTHS).await.unwrap();
-        let of_recovering = recovering.prepare(MONTHS).await.unwrap();
-        assert_eq!(execute(&reader, &of_reader).await, "2026-10");
-        assert_eq!(execute(&recovering, &of_recovering).await, "2026-10");
-        recovering.batch_execute("SAVEPOINT before; SELECT 1 / 0").await.unwrap_err();
+    let mut reader = Session::with_plan(&serving);
+    assert!(reader.reads_a_stream());
+    for _ in 0..SCANS {
+        reader.reads_a_stream();
+    }
+    assert!(!reader.reads_a_stream(), "its plan has the copies");
 
-        socket.write_all(FLUSH).unwrap();
-        let november = release_residents(root.path(), "2026-11");
-        // The reader comes first, so that no other session has brought the database up to date.
-        assert_eq!(execute(&reader, &of_reader).await, "2026-10 2026-11");
-        recovering.batch_execute("ROLLBACK TO before").await.unwrap();
-        assert_eq!(execute(&recovering, &of_recovering).await, "2026-10 2026-11");
+    let [mut ahead, mut failing] = [(); 2].map(|()| Session::with_plan(&serving));
+    let [mut by_texts, mut by_one_text, mut by_one_series, mut beginning_anew] =
+        [(); 4].map(|()| Session::failed(&serving));
+    let mut idle = Session::connect(&serving);
+    assert!(idle.ask("BEGIN").is_empty());
+    // This statement stays unanswered until `reader` commits.
+    reader.ask("SELECT pg_advisory_xact_lock(1)");
+    ahead.query("SELECT pg_advisory_xact_lock(1)");
+    failing.parse_and_execute("SAVEPOINT before").parse_and_execute("SELECT 1 / 0").flush();
+    reader.flush();
+
+    let november = release_residents(root.path(), "2026-11");
+    // The reader comes first, so that no other session has brought the database up to date.
+    assert_eq!(reader.execute("months").sync().answer(), BOTH_MONTHS);
+    ahead.execute("months").sync();
+
+    assert_eq!(by_texts.ask("EXECUTE months"), ["error 25P02"]);
+    assert!(by_texts.ask("ROLLBACK TO before").is_empty());
+    assert_eq!(by_texts.ask("EXECUTE months"), BOTH_MONTHS);
+    assert_eq!(by_one_text.ask("ROLLBACK TO other; EXECUTE months"), ["error 3B001"]);
+    assert_eq!(by_one_text.ask("ROLLBACK TO before; EXECUTE months"), BOTH_MONTHS);
+    by_one_series.parse_and_execute("ROLLBACK TO before").execute("months").sync();
+    assert_eq!(by_one_series.answer(), BOTH_MONTHS);
+    assert_eq!(failing.execute("months").sync().answer(), ["error 22012"]);
+    assert!(failing.ask("ROLLBACK TO before").is_empty());
+    assert_eq!(failing.ask("EXECUTE months"), BOTH_MONTHS);
+
+    assert!(beginning_anew.ask("ROLLBACK AND CHAIN").is_empty());
+    for session in [&mut idle, &mut beginning_anew] {
         // This is refused once a transaction has run anything.
-        idle.batch_execute("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ").await.unwrap();
-        assert_eq!(text(&idle, MONTHS).await, "2026-10 2026-11");
+        assert!(session.ask("SET TRANSACTION ISOLATION LEVEL READ UNCOMMITTED").is_empty());
+        assert_eq!(session.ask(MONTHS), BOTH_MONTHS);
+    }
 
-        reader.batch_execute("COMMIT").await.unwrap();
-        socket.write_all(FLUSH).unwrap();
-        withdraw(&data, &november);
-        assert_eq!(text(&reader, MONTHS).await, "2026-10");
-    });
+    reader.ask("COMMIT");
+    assert_eq!(ahead.answer(), [""]);
+    assert_eq!(ahead.answer(), BOTH_MONTHS);
+
+    reader.flush();
+    withdraw(&data, &november);
+    assert_eq!(reader.parse_and_execute(MONTHS).sync().answer(), ["2026-10"]);
 }

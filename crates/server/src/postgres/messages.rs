@@ -40,6 +40,13 @@ pub fn said(message: &Bytes) -> ErrorInfo {
     info
 }
 
+/// The SQL in a client's `Query` or `Parse`; `None` for any other message.
+pub fn statement_text(kind: u8, message: &Bytes) -> Option<&[u8]> {
+    // Its kind and its length come first, and then the name of a prepared statement.
+    let mut texts = message.get(5..)?.split(|byte| *byte == 0);
+    texts.nth(usize::from(kind == b'P')).filter(|_| matches!(kind, b'Q' | b'P'))
+}
+
 /// The values of a row, as texts.
 pub(super) fn values(row: &Bytes) -> Vec<Option<String>> {
     let mut rest = row.slice(5.min(row.len())..);

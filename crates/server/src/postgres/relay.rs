@@ -9,6 +9,7 @@
 pub(super) mod database;
 mod limits;
 pub(super) mod opening;
+mod plans;
 mod replies;
 pub(super) mod requests;
 
@@ -86,6 +87,8 @@ struct Asked {
 struct State {
     /// The client's transaction status from the database: `T`, or `E` when it has failed; anything else for none.
     transaction: u8,
+    /// Whether a statement has succeeded since the database told that status.
+    has_succeeded: bool,
     /// Whether anything failed since the last check.
     went_wrong: bool,
     /// Whether rows are copied into a table.
@@ -171,6 +174,13 @@ impl Relay {
     fn has_failed(&self) -> bool {
         let asked = self.asked();
         asked.failed == Some(asked.sent)
+    }
+
+    /// Whether the client's transaction has failed, as far as the database has answered. Only a statement that ends
+    /// the failure can succeed in it.
+    fn is_in_failed_transaction(&self) -> bool {
+        let state = &self.asked().state;
+        state.transaction == b'E' && !state.has_succeeded
     }
 
     fn computed(&self) -> Duration {

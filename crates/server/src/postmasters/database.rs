@@ -217,11 +217,15 @@ impl PrivateDatabase {
     /// statement that is repeated in one transaction does neither, and many drivers never end theirs.
     /// A transaction without a lock has read nothing, and is left alone: it may still want to set its isolation level.
     async fn note_outdated_plans(&mut self) -> Result<()> {
+        self.outdated_sessions = self.sessions_that_hold_tables().await?;
+        Ok(())
+    }
+
+    pub async fn sessions_that_hold_tables(&self) -> Result<BTreeSet<i32>> {
         let readers = "SELECT DISTINCT pid FROM pg_locks JOIN pg_database ON pg_database.oid = database \
                        WHERE datname = current_database() AND locktype = 'relation' AND pid <> pg_backend_pid()";
         let readers = self.client.query(readers, &[]).await.map_err(failed)?;
-        self.outdated_sessions = readers.iter().map(|reader| reader.get("pid")).collect();
-        Ok(())
+        Ok(readers.iter().map(|reader| reader.get("pid")).collect())
     }
 
     /// Drops the tables that are gone or have other columns now, and ends the sessions that are in the way.

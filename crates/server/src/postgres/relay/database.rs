@@ -1,4 +1,4 @@
-//! This server's own statements in a relayed session: its state, dry runs, and the end of outdated plans.
+//! This server's own statements in a relayed session: its state, dry runs, and what it does out of the client's sight.
 
 use std::io;
 
@@ -152,33 +152,55 @@ impl Database<'_> {
         Ok(self.run(&sql, probe, is_alone).await?)
     }
 
-    /// Has the session plan its prepared statements anew. False if that fails, of which the client hears as in [`Self::state`].
-    ///
-    /// # Errors
-    /// An I/O error.
-    pub async fn discard_plans(&mut self, is_alone: bool) -> io::Result<bool> {
-        Ok(self.run("DISCARD PLANS", Probe::default(), is_alone).await?.is_some())
+    /// Runs a statement. False if that fails, of which the client hears as in [`Self::state`].
+    pub(super) async fn execute(&mut self, sql: &str, is_alone: bool) -> io::Result<bool> {
+        Ok(self.run(sql, Probe::default(), is_alone).await?.is_some())
     }
 
-    /// Runs a statement and a probe out of the client's sight, and returns the statement's first row.
+    /// Waits until the database has answered all that the client has sent. False if the current series has failed.
+    ///
+    /// An empty statement can be parsed in any transaction, even a failed one, and takes no snapshot.
+    pub(super) async fn catch_up(&mut self, is_alone: bool) -> io::Result<bool> {
+        let mut text = BytesMut::new();
+        frontend::parse(OWN, "", [], &mut text)?;
+        frontend::close(b'S', OWN, &mut text)?;
+        Ok(self.send(&text, 1, is_alone).await?.is_some())
+    }
+
+    /// Runs a statement and a probe, and returns the statement's first row.
     async fn run(
         &mut self,
         sql: &str,
         probe: Probe,
         is_alone: bool,
     ) -> io::Result<Option<Vec<Option<String>>>> {
-        let (told, hears) = oneshot::channel();
         let mut text = BytesMut::new();
-        if self.relay.has_failed() {
-            return Ok(None);
-        }
-        let closes = 2 + probe.closes;
         frontend::parse(OWN, sql, [], &mut text)?;
         bind((OWN, OWN), &mut text)?;
         frontend::execute(OWN, 0, &mut text)?;
         frontend::close(b'P', OWN, &mut text)?;
         frontend::close(b'S', OWN, &mut text)?;
         text.extend_from_slice(&probe.messages);
+        self.send(&text, 2 + probe.closes, is_alone).await
+    }
+
+    /// Sends messages out of the client's sight, and returns their first row. They begin with a `Parse`, and end with the
+    /// last of their `closes`.
+    async fn send(
+        &mut self,
+        messages: &[u8],
+        closes: u8,
+        is_alone: bool,
+    ) -> io::Result<Option<Vec<Option<String>>>> {
+        if self.relay.has_failed() {
+            return Ok(None);
+        }
+        let (told, hears) = oneshot::channel();
+        // An earlier statement of ours that failed or was cancelled has left its names behind.
+        let mut text = BytesMut::new();
+        frontend::close(b'P', OWN, &mut text)?;
+        frontend::close(b'S', OWN, &mut text)?;
+        text.extend_from_slice(messages);
         if is_alone {
             frontend::sync(&mut text);
         } else {
@@ -186,7 +208,8 @@ impl Database<'_> {
         }
         {
             let mut asked = self.relay.asked();
-            asked.replies.push_back(Reply::Own);
+            let hidden = Reply::Done { is_told: false };
+            asked.replies.extend([hidden, hidden, Reply::Own]);
             let (begun, row) = (false, Vec::new());
             asked.own = Some(Own { begun, is_alone, closes, row, told: Some(told) });
         }

@@ -36,8 +36,8 @@ impl Relay {
                     self.hears_own(own, &said);
                     continue;
                 }
-                if kind == b'C' && !is_reset {
-                    self.service.count_use(&self.asker.user, access::UseKind::Statement);
+                if !is_reset {
+                    self.count(kind);
                 }
                 let notices = std::mem::take(&mut self.asked().notices);
                 in_time(client.write_all(&notices)).await?;
@@ -99,14 +99,22 @@ impl Relay {
         asked.busy.is_none() && !asked.waits
     }
 
-    /// Counts the outcome of a statement.
-    fn spoke(&self, kind: u8) {
+    /// Counts the outcome of a client's statement.
+    fn count(&self, kind: u8) {
         match kind {
-            b'C' => self.service.metrics.passed(true),
+            b'C' => {
+                self.service.metrics.passed(true);
+                self.service.count_use(&self.asker.user, access::UseKind::Statement);
+            }
             b'E' => self.service.metrics.passed(false),
             _ => {}
         }
+    }
+
+    /// Records what a message of the database reveals of the session's state.
+    fn spoke(&self, kind: u8) {
         let mut asked = self.asked();
+        asked.state.has_succeeded = kind == b'C' || asked.state.has_succeeded && kind != b'Z';
         asked.state.copies =
             kind == b'G' || asked.state.copies && !matches!(kind, b'E' | b'C' | b'Z');
         if kind == b'E' {
@@ -200,7 +208,8 @@ impl Relay {
             asked.refused.clear();
         }
         asked.whole = asked.whole.saturating_sub(1);
-        if asked.whole == 0 && !asked.begun {
+        // A message that waits has counted on this turn, and on the limits that come with it.
+        if asked.whole == 0 && !asked.begun && !asked.waits {
             asked.busy = None;
         } else if let Some(busy) = &mut asked.busy {
             busy.cancelled = None;

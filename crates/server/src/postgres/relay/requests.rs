@@ -17,13 +17,14 @@ use tokio::io::{AsyncWriteExt, BufWriter, ReadHalf, WriteHalf, split};
 use tokio::net::UnixStream;
 use tokio::sync::{Notify, watch};
 
-use super::database::{Database, Names, Probe};
+use super::database::Database;
 use super::opening::Begun;
+use super::plans::Plans;
 use super::{Busy, Relay, Reply};
 use crate::guarded::{MESSAGE_MOST, SHORT};
 use crate::limits::process::yields;
 use crate::postgres::instead::{Instead, REFUSED, rewritten};
-use crate::postgres::messages::{Messages, PIECE, in_time, write};
+use crate::postgres::messages::{Messages, PIECE, in_time, statement_text, write};
 use crate::postgres::questions::Questions;
 use crate::postgres::wrong;
 use crate::postmasters::Kept;
@@ -73,11 +74,12 @@ impl Relay {
         mut questions: Option<Questions>,
     ) -> io::Result<()> {
         let mut tables: Option<Arc<Released>> = None;
+        let mut plans = Plans::default();
         let mut previous_kind = 0;
         while let Some((kind, length)) = client.head().await? {
             // A `Bind` right after a `Parse` belongs to the same statement.
             let is_new_statement =
-                matches!(kind, b'Q' | b'P') || kind == b'B' && previous_kind != b'P';
+                matches!(kind, b'Q' | b'P' | b'F') || kind == b'B' && previous_kind != b'P';
             previous_kind = kind;
             if length > MESSAGE_MOST {
                 let what =
@@ -104,33 +106,24 @@ impl Relay {
                 return self.end(wrong::fatal("54001", what)).await;
             }
             // After an error, PostgreSQL skips everything up to the end of the series, even a simple query.
-            if matches!(kind, b'Q' | b'F') && self.asked().begun {
-                let mut own = Database { relay: self, says: &mut database };
-                match own.state(&Names::Nothing, (Probe::default(), false)).await {
-                    Ok(Some(_)) => {}
-                    Ok(None) => continue,
-                    Err(cause) => return self.end(cause).await,
-                }
+            let is_whole_series = matches!(kind, b'Q' | b'F');
+            let mut own = Database { relay: self, says: &mut database };
+            if is_whole_series && self.asked().begun && !own.catch_up(false).await? {
+                continue;
             }
             self.asked().waits = true;
             let (released, failure) = match self.begins(kind, &message, is_new_statement).await {
                 Ok(begun) => begun,
                 Err(cause) => return self.end(wrong::last(&cause)).await,
             };
-            self.asked().waits = false;
             let (kind, message) = match failure {
                 Some(cause) => self.failing(kind, message, cause)?,
                 None => (kind, message),
             };
-            let has_outdated_plans = is_new_statement && self.has_outdated_plans().await;
             self.hears(kind, &message, released.as_deref());
-            if has_outdated_plans {
-                let is_whole_series = matches!(kind, b'Q' | b'F');
-                let mut own = Database { relay: self, says: &mut database };
-                // If it is cancelled, its error and the end of its series are the client's answer.
-                if !own.discard_plans(is_whole_series).await? && is_whole_series {
-                    continue;
-                }
+            if is_new_statement && !plans.renew(&mut own, kind, &message).await? && is_whole_series
+            {
+                continue;
             }
             tables = released.or(tables);
             let message = rewritten(kind, message, |sql| tables.as_ref()?.with_districts(sql));
@@ -286,29 +279,13 @@ impl Relay {
         self.service.follow(postmaster, &self.asker, &self.reader, self.process.0).await
     }
 
-    /// Whether the session's open transaction may have plans that lack a new month or a new copy.
-    async fn has_outdated_plans(&self) -> bool {
-        let (can_run, is_in_transaction) = {
-            let asked = self.asked();
-            let transaction = asked.state.transaction;
-            // A failed transaction runs nothing, and a series that is still being answered may fail. The next statement
-            // asks again, since the client may return to a savepoint.
-            (transaction != b'E' && asked.whole == 0, transaction == b'T' || asked.begun)
-        };
-        let Some(postmaster) = self.postmaster.get().filter(|_| can_run) else { return false };
-        postmaster.take_outdated_plans(self.asker.database, self.process.0).await
-            && is_in_transaction
-    }
-
     /// Gets the released tables ready that a message names.
     async fn prepare(&self, kind: u8, message: &Bytes) -> Result<Option<ErrorInfo>> {
-        let Some(postmaster) = self.postmaster.get().filter(|_| matches!(kind, b'Q' | b'P')) else {
+        let Some((postmaster, text)) = self.postmaster.get().zip(statement_text(kind, message))
+        else {
             return Ok(None);
         };
-        // Its kind and its length come first, and then the name of a prepared statement.
-        let mut texts = message.get(5..).unwrap_or_default().split(|byte| *byte == 0);
-        let text =
-            String::from_utf8_lossy(texts.nth(usize::from(kind == b'P')).unwrap_or_default());
+        let text = String::from_utf8_lossy(text);
         let refusal = postmaster.prepare(self.asker.database, text.into_owned()).await?;
         Ok(refusal.map(|what| wrong::info("ERROR", wrong::FEATURE_NOT_SUPPORTED, what)))
     }
@@ -316,6 +293,7 @@ impl Relay {
     /// Records a client's message, and any warning about comparing months of the products that it names.
     fn hears(&self, kind: u8, message: &Bytes, released: Option<&Released>) {
         let mut asked = self.asked();
+        asked.waits = false;
         match kind {
             b'Q' | b'S' | b'F' => {
                 (asked.simple, asked.begun) = (kind == b'Q', false);
