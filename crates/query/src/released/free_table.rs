@@ -13,7 +13,7 @@ use bytes::Bytes;
 use error::Code;
 use publication::Metric;
 use publication::combined::windows;
-use publication::dimension::Dimension;
+use publication::dimension::{self, Dimension};
 use publication::scan::{Cells, Column, TakeRow, push_csv_line};
 
 use super::batches::BatchBuilder;
@@ -249,7 +249,7 @@ impl FreeTable {
                 let is_limited = sight.places.is_some() || sight.limit.is_some();
                 files.scan_metrics(is_limited.then_some(is_open), &columns, take)?;
             } else {
-                sight.filtered(|filter| files.scan(level, cells, filter, &columns, take))?;
+                scan_cells(part, (level, cells), columns, take)?;
             }
         }
         Ok(())
@@ -271,6 +271,35 @@ impl FreeTable {
             _ => Column::Named(name.to_owned()),
         }
     }
+}
+
+/// The cells of a release that its reader may see, without the reach of groups that live elsewhere.
+fn scan_cells(
+    Part { files, sight, .. }: &Part,
+    (level, cells): (Option<&str>, Cells),
+    mut columns: Vec<Column<'_>>,
+    take: TakeRow<'_>,
+) -> Result<()> {
+    let needs_own_home: Vec<bool> = columns
+        .iter()
+        .map(|column| matches!(column, Column::Named(name) if sight.needs_own_home(name)))
+        .collect();
+    if !needs_own_home.contains(&true) {
+        return sight.filtered(|filter| files.scan(level, cells, filter, &columns, take));
+    }
+    // The homes are read after the wanted columns, and cut off again.
+    let homes: Vec<Dimension> = dimension::ALL.into_iter().filter(|key| key.is_home()).collect();
+    columns.extend(homes.iter().map(|key| Column::Named(key.name().to_owned())));
+    let take_shown: TakeRow<'_> = &mut |row| {
+        let (wanted, labels) = row.split_at(needs_own_home.len());
+        let mut labels = homes.iter().zip(labels);
+        if labels.any(|(key, label)| label.is_some_and(|label| sight.is_own(*key, label))) {
+            return take(wanted);
+        }
+        let shown = wanted.iter().zip(&needs_own_home);
+        take(&shown.map(|(value, is_hidden)| value.filter(|_| !is_hidden)).collect::<Vec<_>>())
+    };
+    sight.filtered(|filter| files.scan(level, cells, filter, &columns, take_shown))
 }
 
 /// The dimensions of each level, as the first release that has it splits it; and whether some level lacks the hour.

@@ -41,8 +41,7 @@ impl Sight {
     /// Works with the filter of its rows: all labels are allowed, and one is a place of the agreement.
     pub fn filtered<T>(&self, work: impl FnOnce(LabelFilter<'_>) -> T) -> T {
         let allows: LabelTest<'_> = &|key, label| self.allows(key, label);
-        let is_own: LabelTest<'_> =
-            &|key, label| self.places.as_ref().is_some_and(|it| it.hold(key, label));
+        let is_own: LabelTest<'_> = &|key, label| self.is_own(key, label);
         work(LabelFilter {
             every: (self.limit.is_some() || !self.other_days.is_empty()).then_some(allows),
             any: self.places.is_some().then_some(is_own),
@@ -52,8 +51,25 @@ impl Sight {
     /// Whether a column is NULL for a reader of some places: a group's share of a site's people would reveal the
     /// site's total over all places.
     pub fn hides(&self, column: &str) -> bool {
-        self.places.is_some() && SHARE_COLUMNS.contains(&column) && !column.starts_with("reach")
+        self.places.is_some() && SHARE_COLUMNS.contains(&column) && !is_of_reach(column)
     }
+
+    /// Whether a column is NULL except in rows that have a home in the reader's places.
+    ///
+    /// A reach is a share of the row's group wherever it went. For a reader of LS1, the reach of a site among the
+    /// residents of LS1 is open. The reach of LS1 among all women would reveal the women of all places.
+    pub fn needs_own_home(&self, column: &str) -> bool {
+        self.places.is_some() && is_of_reach(column)
+    }
+
+    /// Whether a label is one of the reader's places.
+    pub fn is_own(&self, key: Dimension, label: &str) -> bool {
+        self.places.as_ref().is_some_and(|places| places.hold(key, label))
+    }
+}
+
+fn is_of_reach(column: &str) -> bool {
+    SHARE_COLUMNS.contains(&column) && column.starts_with("reach")
 }
 
 impl Part {

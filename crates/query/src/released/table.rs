@@ -17,7 +17,7 @@ use arrow::array::{
     UInt64Array, new_null_array,
 };
 use arrow::buffer::BooleanBuffer;
-use arrow::compute::{cast, concat_batches, max, take_record_batch};
+use arrow::compute::{cast, concat_batches, max, nullif, take_record_batch};
 use arrow::datatypes::{DataType, Field, Int32Type, Int64Type, Schema, SchemaRef};
 use bytes::Bytes;
 use error::Code;
@@ -375,12 +375,20 @@ impl Selected<'_> {
                 return Ok(false);
             }
         }
-        let Some(places) = &file.sight.places else { return Ok(true) };
-        let mut is_own = BooleanBuffer::new_unset(self.rows.row_count());
-        for &key in file.keys.iter().filter(|it| it.level().is_some() || it.is_zone()) {
-            is_own = &is_own | &self.labels(key.name())?.are(|it| places.hold(key, it));
+        if file.sight.places.is_none() {
+            return Ok(true);
         }
-        Ok(self.keep(is_own))
+        Ok(self.keep(self.has_own_place(|key| key.level().is_some() || key.is_zone())?))
+    }
+
+    /// For each row, whether one of some keys is a place of the partner.
+    fn has_own_place(&self, is_chosen: fn(Dimension) -> bool) -> Result<BooleanBuffer> {
+        let TableFile { keys, sight, .. } = self.file;
+        let mut is_own = BooleanBuffer::new_unset(self.rows.row_count());
+        for &key in keys.iter().filter(|key| is_chosen(**key)) {
+            is_own = &is_own | &self.labels(key.name())?.are(|label| sight.is_own(key, label));
+        }
+        Ok(is_own)
     }
 
     fn read(&self, columns: &[&str]) -> Result<RecordBatch> {
@@ -398,12 +406,15 @@ impl Selected<'_> {
         let batch = batches.and_then(|it| concat_batches(&schema, &it)).map_err(broken)?;
         let shown = batch.columns().iter().zip(schema.fields()).map(|(column, field)| {
             if sight.hides(field.name()) {
-                new_null_array(column.data_type(), column.len())
+                Ok(new_null_array(column.data_type(), column.len()))
+            } else if sight.needs_own_home(field.name()) {
+                let lives_elsewhere = !&self.has_own_place(Dimension::is_home)?;
+                nullif(column, &BooleanArray::new(lives_elsewhere, None)).map_err(broken)
             } else {
-                Arc::clone(column)
+                Ok(Arc::clone(column))
             }
         });
-        let shown = shown.collect();
+        let shown = shown.collect::<Result<_>>()?;
         RecordBatch::try_new(schema, shown).map_err(broken)
     }
 

@@ -7,11 +7,14 @@ use std::sync::LazyLock;
 use planning::policy::Policy;
 use planning::product::{self, edit::repriced};
 use publication::{ALL, Publication, Word};
+use query::{Database, QuerySession, SnapshotCache};
+use reference::Geography;
 use vault::{Snapshot, Vault};
 
+use super::places::confined;
 use super::replay::without_noise;
 use super::wire::rows;
-use super::world::{Operator, number_of};
+use super::world::{Operator, number_of, partner};
 use crate::door::{CELLS, CUSTOMERS, EVENTS, WEB, World, cell, event, web};
 
 /// Sectors in the middle of large districts.
@@ -200,6 +203,46 @@ fn places_and_sites_are_crossed_under_one_bound() {
     );
     let profile = ("index PE28 M+", Some(40_000.0 / 700.0 * 2_149.0 / 700.0));
     check(&published("profiles", |it| it), &[profile, ("index MK44 45-54", None)]);
+}
+
+#[test]
+fn a_partner_of_some_places_sees_a_reach_only_if_its_base_lives_there() {
+    let geography = Geography::built_in();
+    let region = &geography.regions[usize::from(geography.sectors[number_of(HOME)].region)].code;
+    let cases =
+        [("profiles", "present_in", "PE28", false), ("web_audience", "region", region, true)];
+    // Everybody lives in one region, whose cells would be hidden beside their totals.
+    let by_region_alone = r#"
+        product = "web_audience"
+        purpose = "Media research"
+        [[family]]
+        rows = ["category"]
+        contribution_bound = 20
+        quality_rho = "0.02"
+        delta = "1.5e-12"
+        tables = [
+          { name = "base_region", rows = false, by = ["region"], rho = "0.02" },
+          { name = "category_region", by = ["region"], rho = "0.02" },
+        ]"#;
+    for (product, key, place, is_shown) in cases {
+        let operator =
+            operator(product, |text| if is_shown { by_region_alone.to_owned() } else { text })
+                .unwrap();
+        let run = operator.run();
+        run.product(product, "2026-10".parse().unwrap()).unwrap();
+        let sql = format!(
+            "SELECT COUNT(people), COUNT(reach_of), COUNT(reach_hi) FROM {product} WHERE {key} = '{place}'"
+        );
+        let has_values = |partner| -> Vec<bool> {
+            let cache = SnapshotCache::default();
+            let session =
+                QuerySession::open(&run, &cache, (Database::Released, None), partner).unwrap();
+            let answer = session.answer(&session.decide(&sql).unwrap()).unwrap();
+            answer.rows.iter().flat_map(rows).flatten().map(|count| count != "0").collect()
+        };
+        assert_eq!(has_values(partner()), [true; 3], "{product}");
+        assert_eq!(has_values(confined(&[place])), [true, is_shown, is_shown], "{product}");
+    }
 }
 
 #[test]

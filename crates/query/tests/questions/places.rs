@@ -11,7 +11,7 @@ use super::wire::rows;
 use super::world::{Operator, partner};
 
 /// The partner, for these places alone.
-fn confined(codes: &[&str]) -> Partner {
+pub fn confined(codes: &[&str]) -> Partner {
     let codes: Vec<String> = codes.iter().map(|it| (*it).to_owned()).collect();
     let places = Places::new(Geography::built_in(), &codes).unwrap();
     Partner { places: Some(places), ..partner() }

@@ -21,6 +21,7 @@ fn tables(places: &[&str], coarse: bool) -> Vec<Table> {
         ("present_in", texts("all all AB10 AB10 M1 M1 M2 M2")),
         ("hour", numbers([-1, -1, 0, 18, 0, 18, 0, 18])),
         (PEOPLE, numbers([900, 800, 51, 52, -1, 99, 55, 56])),
+        ("reach_of", numbers([950, 850, 2000, 2000, -1, 2000, 2000, 2000])),
         ("index", numbers([100, 100, 100, 100, -1, 100, 100, 100])),
     ])
     .unwrap();
@@ -66,4 +67,8 @@ fn every_read_keeps_to_the_places_and_the_grain_of_the_partner() {
     assert_eq!(own.largest(&[]).unwrap()[0].1, "M2");
     assert!(people(own, &[(Dimension::PresentIn, &["M1"])]).is_empty());
     assert!(!own.has("index").unwrap(), "an index reveals the total over all places");
+    let [by_home, by_presence] = &tables(&["M"], false)[..] else { unreachable!() };
+    assert!(by_home.has("reach_of").unwrap());
+    assert!(!by_presence.has("reach_of").unwrap(), "its base lives anywhere");
+    assert!(tables(&[], false)[1].has("reach_of").unwrap());
 }
