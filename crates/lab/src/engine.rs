@@ -19,7 +19,7 @@ use fastrand::Rng;
 pub(crate) use instance::Instance;
 pub(crate) use policy::Policy;
 pub use policy::PolicyFiles;
-pub(crate) use sheet::Sheet;
+pub(crate) use sheet::{FileRow, Sheet};
 pub(crate) use wire::{Observed, PARTNERS, Protocol, Server, Timed};
 
 use crate::error::LabError;

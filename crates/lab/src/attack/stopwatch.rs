@@ -4,17 +4,18 @@
 //! hour without, at an accuracy that hides both. (2) One score is the time, in whichever direction works better; another
 //! is the vote of the earlier responses that are nearest in time and size. (3) The files of releases are fetched: a tag
 //! or a time must say nothing but the file's contents and its minute. (4) Hidden rows must have the same place and
-//! size, whether their cells are empty or not.
+//! size, whether their cells are empty or not; where a file has no hidden rows, the code lists must be the same.
 //! An answer takes two ticks, so several servers are asked at once, each one question at a time.
 //! Source: Haeberlen, Pierce & Narayan 2011, §3 (timing, state and budget channels).
 
+use std::collections::BTreeSet;
 use std::hint::black_box;
 use std::thread;
 use std::time::Instant;
 
 use super::definition::Attack;
 use crate::curve::{Curve, Guess};
-use crate::engine::{Engine, Observed, Protocol, Server, Source, Timed};
+use crate::engine::{Engine, FileRow, Observed, Protocol, Server, Source, Timed};
 use crate::game::{Game, Layer, Measure, Wanted, coins};
 use crate::guarantee::Guarantee;
 use crate::interval::Interval;
@@ -68,7 +69,9 @@ fn play(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
     match engine.first(&residents) {
         Some(one) => {
             let flipped = engine.load_town(&engine.town.flipped(), 0)?;
-            games.push(hidden_rows(&one.rows, &engine.release(&flipped, &residents)?.rows));
+            let other = engine.release(&flipped, &residents)?;
+            let has_same_lists = one.code_lists == other.code_lists;
+            games.push(hidden_rows(&one.rows, &other.rows, has_same_lists));
         }
         None => lab.leave_out("the comparison of hidden rows", "`residents` cannot be attacked"),
     }
@@ -200,14 +203,25 @@ fn files(server: &Server) -> Result<Option<Game>, LabError> {
 }
 
 /// The rows of two releases, where each hamlet cell is empty in one and not in the other.
-fn hidden_rows(one: &[String], other: &[String]) -> Game {
+///
+/// Noise decides whether a large cell is published, and a file may have rows for published cells alone. So a cell that
+/// only one release publishes is left out of both. For example, the rows A, B, C and A, C agree if B is published, and
+/// differ if B is hidden.
+fn hidden_rows(one: &[FileRow], other: &[FileRow], has_same_lists: bool) -> Game {
+    fn published(rows: &[FileRow]) -> BTreeSet<&str> {
+        rows.iter().filter(|row| row.hidden.is_none()).map(|row| row.cell.as_str()).collect()
+    }
     let question =
         "How many rows of a file tell by their place or size whether a hidden cell is empty?";
     let world = "two towns; each hamlet cell is empty in exactly one of them".to_owned();
-    let rows = one.len().max(other.len());
-    // Noise decides whether a large cell is published, so only its labels are compared.
-    let is_alike = |it: &(&String, &String)| it.0.starts_with(it.1) || it.1.starts_with(it.0);
-    let telling = rows - one.iter().zip(other).filter(is_alike).count();
+    let by_noise = &published(one) ^ &published(other);
+    let [one, other] = [one, other].map(|rows| -> Vec<&FileRow> {
+        rows.iter().filter(|row| !by_noise.contains(row.cell.as_str())).collect()
+    });
+    // The code lists count as one more row.
+    let rows = one.len().max(other.len()) + 1;
+    let alike = one.iter().zip(&other).filter(|(one, other)| one == other).count();
+    let telling = rows - alike - usize::from(has_same_lists);
     let mut game = Game::new(question, world, Measure::Share, rows);
     let share = Interval::of_share(real(telling), real(rows));
     game.share("product residents", share, Wanted::AtMost(0.0));
@@ -234,15 +248,29 @@ mod tests {
         (0..2_100).map(round).collect()
     }
 
+    /// A row is written as its cell, and a hidden one has its marker after a colon.
+    fn agree(one: &[&str], other: &[&str], has_same_lists: bool) -> bool {
+        let row = |text: &&str| {
+            let mut parts = text.split(':').map(str::to_owned);
+            FileRow { cell: parts.next().unwrap(), hidden: parts.next() }
+        };
+        let [one, other] = [one, other].map(|rows| rows.iter().map(row).collect::<Vec<_>>());
+        hidden_rows(&one, &other, has_same_lists).rows[0].verdict.is_good()
+    }
+
     #[test]
     fn a_hidden_row_that_is_missing_moved_or_marked_is_noticed() {
-        let holds = |other: &[&str]| {
-            let owned = |rows: &[&str]| rows.iter().map(ToString::to_string).collect::<Vec<_>>();
-            hidden_rows(&owned(&["a,", "b,[c];", "c,"]), &owned(other)).rows[0].verdict.is_good()
-        };
-        assert!(holds(&["a,[c];", "b,[c];", "c,"]));
-        assert!(!holds(&["a,", "c,"]) && !holds(&["a,", "c,", "b,[c];"]));
-        assert!(!holds(&["a,", "b,[z];", "c,"]));
+        let all = ["a", "b:[c]", "c"];
+        assert!(agree(&all, &["a:[c]", "b:[c]", "c"], true));
+        assert!(!agree(&all, &["a", "c"], true) && !agree(&all, &["a", "c", "b:[c]"], true));
+        assert!(!agree(&all, &["a", "b:[z]", "c"], true));
+    }
+
+    #[test]
+    fn files_of_published_cells_may_differ_by_noise_but_their_code_lists_may_not() {
+        assert!(agree(&["a", "b", "d", "e"], &["a", "c", "d"], true));
+        assert!(!agree(&["a", "d"], &["d", "a"], true));
+        assert!(!agree(&["a", "d"], &["a", "d"], false));
     }
 
     #[test]

@@ -16,6 +16,9 @@ use crate::world::planted::{PERIOD, Town};
 /// The exit codes of a refusal by the policy, and by the budget.
 const REFUSED: [i32; 2] = [3, 4];
 
+/// The file of a release from which its hidden cells follow.
+const CODE_LISTS: &str = "codes.json";
+
 /// A data folder with its keys; both are removed when it is dropped.
 pub(crate) struct Instance {
     program: PathBuf,
@@ -85,7 +88,10 @@ impl Instance {
         let manifests = self.run(&["release", "run", product, "--period", PERIOD], "")?;
         let read = |manifest: &Value| {
             let id = manifest["id"].as_str().unwrap_or_default();
-            Sheet::of_release(manifest, &self.read(&format!("releases/{id}/data.csv"))?, town)
+            let file = |name: &str| self.read(&format!("releases/{id}/{name}"));
+            let code_lists = manifest["files"].get(CODE_LISTS).map(|_| file(CODE_LISTS));
+            let sheet = Sheet::of_release(manifest, &file("data.csv")?, town)?;
+            Ok(Sheet { code_lists: code_lists.transpose()?, ..sheet })
         };
         manifests.as_array().into_iter().flatten().map(read).collect()
     }

@@ -20,6 +20,15 @@ pub(crate) struct Cell {
     pub interval: RangeInclusive<f64>,
 }
 
+/// A row of a release's file, without the numbers that noise decides.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct FileRow {
+    /// Its table and its labels.
+    pub cell: String,
+    /// The rest of the row; `None` if the cell is published.
+    pub hidden: Option<String>,
+}
+
 /// A release or an answer.
 pub(crate) struct Sheet {
     /// What it cost each person.
@@ -27,8 +36,10 @@ pub(crate) struct Sheet {
     pub cells: Vec<Cell>,
     /// The number of each group, from the table that has most cells of a single group.
     pub own: Vec<Option<f64>>,
-    /// The rows of a release's file, in order: the whole text of a hidden one, and the labels of a published one.
-    pub rows: Vec<String>,
+    /// The rows of a release's file, in order.
+    pub rows: Vec<FileRow>,
+    /// The code lists from which hidden cells follow, if the file has no rows for them.
+    pub code_lists: Option<String>,
 }
 
 impl Sheet {
@@ -44,8 +55,10 @@ impl Sheet {
             let numbers = [0, 1, 2].map(|it| row.get(people + it)?.parse().ok());
             let labels: Vec<(&str, &str)> = names.iter().zip(&row).take(people).skip(1).collect();
             cells.extend(cell(row.get(0).unwrap_or_default(), &labels, numbers, town));
-            let shown = if numbers[0].is_some() { people } else { row.len() };
-            rows.push(row.iter().take(shown).flat_map(|it| [it, ","]).collect());
+            let fields: Vec<&str> = row.iter().collect();
+            let (labels, figures) = fields.split_at(people);
+            let hidden = numbers[0].is_none().then(|| figures.join(","));
+            rows.push(FileRow { cell: labels.join(","), hidden });
         }
         Ok(Self { rows, ..Self::new(cost(manifest)?, cells, town) })
     }
@@ -81,7 +94,7 @@ impl Sheet {
             }
         }
         let own = tables.into_values().rev().max_by_key(|it| it.iter().flatten().count());
-        Self { cost, own: own.unwrap_or_else(nothing), cells, rows: Vec::new() }
+        Self { cost, own: own.unwrap_or_else(nothing), cells, rows: Vec::new(), code_lists: None }
     }
 }
 
