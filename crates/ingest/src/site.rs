@@ -153,7 +153,9 @@ pub fn plain(host: &str) -> Result<String, Reason> {
     };
     let host = host.trim_end_matches('.');
     let host = match host.rsplit_once(':') {
-        Some((name, port)) if port.bytes().all(|it| it.is_ascii_digit()) => name,
+        Some((name, port)) if port.bytes().all(|it| it.is_ascii_digit()) => {
+            name.trim_end_matches('.')
+        }
         _ => host,
     };
     let letter = |it: char| it.is_alphanumeric() || "-_.".contains(it);
@@ -183,6 +185,7 @@ mod tests {
         check("News.BBC.co.uk", Ok("bbc.co.uk"));
         check("bbc.co.uk.", Ok("bbc.co.uk"));
         check("www.bbc.co.uk:443", Ok("bbc.co.uk"));
+        check("www.bbc.co.uk.:443", Ok("bbc.co.uk"));
         check("www.bbc.co.uk/news", Err(Reason::HostWithPath));
         check("bbc.co.uk?q=1", Err(Reason::HostWithPath));
         check("user@bbc.co.uk", Err(Reason::HostWithPath));
