@@ -56,8 +56,15 @@ impl Policy {
             main["products"][name] = value(&file);
         }
         if let Some(importance) = importance {
-            main.entry("importance").or_insert_with(toml_edit::table)[name] =
-                value(importance.get());
+            if !main.contains_key("importance") {
+                // The comments at the end of the file are products that an operator may switch on, so they stay in their table.
+                let mut table = toml_edit::Table::new();
+                let comments = main.trailing().as_str().unwrap_or_default();
+                table.decor_mut().set_prefix(format!("{comments}\n"));
+                main.set_trailing("");
+                main["importance"] = table.into();
+            }
+            main["importance"][name] = value(importance.get());
         }
         let main = PolicyText { name: MAIN.to_owned(), text: main.to_string() };
         let path = folder.join(&file);

@@ -86,6 +86,16 @@ fn a_new_folder_releases_what_its_data_allows_each_month_and_says_what_it_leaves
 }
 
 #[test]
+fn a_product_can_be_switched_on_by_hand_after_another_got_an_importance() {
+    let world = World::new();
+    world.json(&["init", "data", "--fixed-prices"]);
+    world.data(&["policy", "add", "presence", "--importance", "1"]);
+    world.edit("data/policy/policy.toml", "# trips = ", "trips = ");
+    // Only a listed product can be removed.
+    world.data(&["policy", "remove", "trips"]);
+}
+
+#[test]
 fn a_refused_product_stops_no_later_one() {
     let world = World::loaded();
     world.edit("data/policy/policy.toml", "coverage = []", "coverage = [\"BL\"]");
