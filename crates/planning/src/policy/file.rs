@@ -545,10 +545,10 @@ impl TablePart {
                 let others = crate::product::all().filter(|it| may_sum(it, measure));
                 let others: Vec<&str> = others.map(|it| it.name).collect();
                 let what = format!(
-                    "table `{table}` has {name}_rho, but {} cannot sum `{name}`",
+                    "table `{table}` measures `{name}`, but {} cannot sum that",
                     product.name
                 );
-                let allowed = format!("{name}_rho in {}", others.join(", "));
+                let allowed = format!("`{name}` or {name}_rho in {}", others.join(", "));
                 return Err(Error::policy(Code::P03, what).at(path.display()).allowed(allowed));
             }
             let most = Some(DAYS_MAX * product.view.most_a_day(measure));

@@ -46,7 +46,11 @@ fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
         let reason = if partner.authority.is_some() { "authority_site" } else { "no_web" };
         (!sees_sites && !sites.is_empty() && places.is_empty()).then_some(reason)
     };
-    let barred: Vec<&str> = why_place_is_barred(shelf, q).into_iter().chain(site_barred).collect();
+    // A reader's own zone may have the name of a place elsewhere.
+    let is_own_zone =
+        places.iter().any(|(key, code)| *key == Dimension::Zone && plain(code) == plain(q));
+    let place_barred = why_place_is_barred(shelf, q).filter(|_| !is_own_zone);
+    let barred: Vec<&str> = place_barred.into_iter().chain(site_barred).collect();
     let sites = sites.into_iter().filter(|_| sees_sites);
     let sites = sites
         .take(LISTED)

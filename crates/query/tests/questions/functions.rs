@@ -11,7 +11,8 @@ const INTRODUCTION: &str = "\
 
 <!-- Made by QUORATE_BLESS=1 cargo test -p quorate-query --test questions; do not edit. -->
 
-Any function that is not listed here is refused with `Q02`. The list holds for released tables, answers and the catalog, on the command line and
+Quorate's own functions are `lo`, `hi`, `dp_cost`, `dp_budget`, and `to_char` of a date.
+Any other function that is not listed here is refused with `Q02`. The list holds for released tables, answers and the catalog, on the command line and
 on every protocol. A user who has a PostgreSQL of their own ([serving.md](serving.md)) has all its functions instead. Views of people have
 only the aggregates of [questions.md](questions.md).
 

@@ -59,7 +59,7 @@ Beside a `FILTER` on an earlier month, the other columns cover everything from t
 Beside a measured number, `COUNT(DISTINCT day)` is the number of loaded days that the group could have rows on.
 
 **Intervals.** Each measured number `n` has a 95 % interval, `n_lo` to `n_hi`. HTTP and the command line return it;
-over PostgreSQL and Flight SQL, write `lo(n)` and `hi(n)`, or switch on `quorate.intervals`. `UNION ALL` keeps intervals; numbers that you calculate have none.
+over PostgreSQL and Flight SQL, write `lo(COUNT(*))` and `hi(COUNT(*))`, or switch on `quorate.intervals`. `UNION ALL` keeps intervals; numbers that you calculate have none.
 
 **Missing groups.** A group is missing if it has fewer than 50 people, has a noisy count below the threshold, or is suppressed to protect another.
 The answer does not say which.
@@ -80,7 +80,7 @@ const FREE: &str = "\
   with its id in `release`, and `superseded`.
 - `released.<product>__<level>`, such as `released.residents__district`: the published rows of one level, with the names of places.
   `present_in` can be called `district` where that names nothing else, and the text `day` is a date in comparisons, `date_trunc`, `extract` and `to_char`.
-- `dim_area (area, level, name, parent, region)` and `dim_site (site, category)`: all places and sites.
+- `dim_area (area, level, name, parent, region)` and `dim_site (site, category, iab_code, brands)`: all places and sites.
 - `MIN(day)`, `MAX(day)` and `SELECT DISTINCT day`, from all loaded days; `SELECT DISTINCT` of a category or a band, from its code list.
 - `SHOW TABLES`, `DESCRIBE visit`, `information_schema.tables`, `information_schema.columns` and `EXPLAIN PRIVACY`.
 - A question that anybody has asked about the same loaded days, however it is worded: it returns the same numbers. One that names no days is charged again when more are loaded.

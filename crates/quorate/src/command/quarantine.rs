@@ -27,7 +27,7 @@ pub enum Quarantine {
         /// Folders of raw files, single files, or s3://bucket/prefix.
         #[arg(required = true)]
         sources: Vec<PathBuf>,
-        /// The period to load into: the batch's own (the default), whose days are then sealed again, or the next one.
+        /// The period to load into: the batch's own (the default), whose days are then sealed again, or the month before or after it.
         #[arg(long, value_name = "MONTH")]
         period: Option<String>,
         /// Show what would happen to the rows, without storing anything.

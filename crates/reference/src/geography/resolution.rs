@@ -52,7 +52,8 @@ impl Resolution {
         let own = masts.iter().zip(shares).enumerate().filter(|it| it.1.1 > 0.0);
         let mut parts: BTreeMap<usize, f64> =
             own.map(|(at, (mast, share))| (at, share * area_km2(mast, network))).collect();
-        let counted: f64 = parts.values().sum();
+        // `sum` gives -0 for no masts.
+        let counted = parts.values().fold(0.0, |sum, part| sum + part);
         for part in parts.values_mut() {
             *part /= counted;
         }

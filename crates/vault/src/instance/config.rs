@@ -186,7 +186,7 @@ impl Config {
     /// `I10` when it is invalid, or under 256 MB.
     pub fn memory(amount: &str) -> Result<u64> {
         bytes(amount).filter(|it| *it >= MEMORY_MIN).ok_or_else(|| {
-            wrong(format!("memory = \"{amount}\" is not an amount of memory"))
+            wrong(format!("memory = \"{amount}\" is not an amount of memory of 256 MB or more"))
                 .allowed("a number and B, KB, MB, GB or TB, at least 256 MB, such as 2 GB")
         })
     }
