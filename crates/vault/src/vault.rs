@@ -36,6 +36,8 @@ mod holdings;
 #[doc(hidden)]
 pub mod home_source;
 pub mod homes;
+#[doc(hidden)]
+pub mod list_history;
 pub mod lock;
 pub mod manifest;
 pub mod masts;

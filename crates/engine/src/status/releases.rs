@@ -462,9 +462,10 @@ impl Judge<'_> {
             let overdue = lacking.iter().any(|it| self.timetable.is_overdue(*it));
             return Ok(ReleaseState::Incomplete { days: spans(lacking.into_iter()), overdue });
         }
-        let further = self.vault.further().filter(|of| tables.iter().any(|it| it.0 == of.0));
-        let days: BTreeSet<Date> = further
-            .map(|it| it.1.day)
+        let unsettled =
+            self.vault.unsettled_days().filter(|of| tables.iter().any(|it| it.0 == of.0));
+        let days: BTreeSet<Date> = unsettled
+            .map(|(_, day)| day)
             .chain(self.loads.unmarked.iter().copied().filter(|_| !tables.is_empty()))
             .filter(|it| period.contains(*it) && !settings.accepts(*it))
             .collect();

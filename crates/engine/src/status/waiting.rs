@@ -86,6 +86,7 @@ pub(super) fn of(
         ));
     }
     all.extend(of_further_files(run, vault, journal));
+    all.extend(of_outdated_days(run, vault));
     let today = run.instance.zone().to_datetime(status.at).date();
     for it in &status.releases {
         all.extend(of_release(run, it, today)?);
@@ -156,6 +157,25 @@ fn of_further_files(run: &Run<'_>, vault: &Vault, journal: &Journal) -> Vec<Wait
     matters.collect()
 }
 
+/// A matter for each class with days that a corrected list has not reached.
+fn of_outdated_days(run: &Run<'_>, vault: &Vault) -> Vec<Waiting> {
+    let mut by_class = BTreeMap::<&str, Vec<Date>>::new();
+    for (class, day) in vault.outdated_days() {
+        if !run.instance.config.run.accepts(day) {
+            by_class.entry(class).or_default().push(day);
+        }
+    }
+    let matters = by_class.into_iter().map(|(class, days)| {
+        let days = spans(days.into_iter()).join(", ");
+        Who::Engineer.has(
+            format!("{class}: {days} must be read again, since a list of customers or cells was corrected"),
+            "deliver their files again, or name them in `quorate ingest --replace DAYS SOURCE`; to keep the days as \
+             they are, add them to `accept_days` under [run]",
+        )
+    });
+    matters.collect()
+}
+
 /// A path as one word of a shell.
 fn quoted(path: &str) -> String {
     let is_plain = path.chars().all(|it| it.is_alphanumeric() || "/._-=:".contains(it));
@@ -186,7 +206,7 @@ fn of_release(run: &Run<'_>, release: &Release, today: Date) -> Result<Option<Wa
     let remedy = match state {
         ReleaseState::Incomplete { overdue: true, .. } => DELIVER.to_owned(),
         ReleaseState::Undecided { .. } => {
-            "they are partial or have further files: correct them, or add them to `accept_days` \
+            "they are partial, outdated or have further files: correct them, or add them to `accept_days` \
              under [run]; a series leaves out those in `skip_days`"
                 .to_owned()
         }

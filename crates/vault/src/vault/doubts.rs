@@ -1,4 +1,4 @@
-//! Sealed days that may not be whole: partial ones, and those for which further files came.
+//! Sealed days that may not be whole: partial ones, those for which further files came, and those read under a wrong list.
 //!
 //! Whether a day is partial depends on totals over all its rows, as the acceptance of a load does (docs/promise.md).
 
@@ -8,6 +8,7 @@ use std::sync::{Mutex, PoisonError};
 
 use jiff::civil::{Date, Weekday};
 
+use super::list_history::dates_in;
 use super::manifest::{Further, Manifest};
 use super::{DayHeld, Vault};
 use error::Result;
@@ -26,14 +27,41 @@ impl Vault {
         tables.flat_map(|(class, table)| table.further.iter().map(move |it| (class, it)))
     }
 
-    /// The days of events that are partial or have further files.
+    /// The sealed days that wait to be read again under a corrected list, each with its class.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn outdated_days(&self) -> Vec<(&'static str, Date)> {
+        let mut all = Vec::new();
+        for (month, lists) in &self.manifest.lists {
+            let (Ok(period), Some(record)) = (month.parse(), self.manifest.periods.get(month))
+            else {
+                continue;
+            };
+            for (class, sources, table) in
+                [("events", &lists.events, &record.presence), ("web", &lists.web, &record.visit)]
+            {
+                let sealed = dates_in(period, sources.held_back)
+                    .filter(|day| table.days.contains_key(&day.to_string()));
+                all.extend(sealed.map(|day| (class, day)));
+            }
+        }
+        all
+    }
+
+    /// The days that have further files or are outdated, each with its class.
+    #[doc(hidden)]
+    pub fn unsettled_days(&self) -> impl Iterator<Item = (&'static str, Date)> {
+        self.further().map(|(class, file)| (class, file.day)).chain(self.outdated_days())
+    }
+
+    /// The days of events that are partial or unsettled.
     #[doc(hidden)]
     pub fn doubtful_days(&self) -> Result<BTreeSet<Date>> {
         let held = self.days_held()?.remove("events").unwrap_or_default();
         let holidays = &self.manifest.reference.holidays;
         let partial = held.keys().copied().filter(|it| is_partial(*it, &held, holidays));
-        let further = self.further().filter(|it| it.0 == "events").map(|it| it.1.day);
-        Ok(partial.chain(further).collect())
+        let unsettled = self.unsettled_days().filter(|(class, _)| *class == "events");
+        Ok(partial.chain(unsettled.map(|(_, day)| day)).collect())
     }
 
     /// Files are sampled again only after the vault has changed, since a server asks at every scrape.

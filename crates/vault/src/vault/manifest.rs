@@ -15,6 +15,7 @@ use publication::{LogLack, View, VisitRule};
 use reference::SiteList;
 use serde::{Deserialize, Serialize};
 
+use super::list_history::ListHistory;
 use error::{Error, Result, io_error};
 
 /// The layout that this version reads and writes.
@@ -52,6 +53,10 @@ pub struct Manifest {
     /// The places where nobody is counted, in any month.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) sensitive: Option<Stored>,
+    /// The lists of customers and cells of each period, and the files of its days.
+    #[doc(hidden)]
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub lists: BTreeMap<String, ListHistory>,
     /// Public facts that the operator brought.
     #[serde(default)]
     pub reference: Reference,
@@ -305,7 +310,7 @@ pub struct PeriodRecord {
     /// What tells the holders of a number apart; earlier versions kept nothing.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub holders: Vec<Stored>,
-    /// People who objected after they were loaded.
+    /// People who were loaded, and whom no count includes.
     #[serde(rename = "suppressed")]
     pub excluded: Option<Stored>,
     /// The list of those whose rows are gone already.
@@ -500,6 +505,7 @@ impl Manifest {
             contracts: BTreeMap::new(),
             objectors: None,
             sensitive: None,
+            lists: BTreeMap::new(),
             reference: Reference::default(),
             periods: BTreeMap::new(),
         }
@@ -511,7 +517,8 @@ impl Manifest {
     /// A fault when it cannot be written; the old one is still in place then.
     pub fn replace(&self, folder: &Path) -> Result<()> {
         let (path, draft) = (folder.join(NAME), folder.join("manifest.json.new"));
-        let own = Self { digest: Some(UNSAID.to_owned()), ..self.clone() };
+        let mut own = Self { digest: Some(UNSAID.to_owned()), ..self.clone() };
+        own.lists.retain(|period, _| self.periods.contains_key(period));
         let text = serde_json::to_string_pretty(&own)
             .map_err(|cause| Error::fault_from(Code::F10, cause))?;
         let text = text.replacen(UNSAID, &digest(&text), 1);

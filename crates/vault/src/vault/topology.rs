@@ -10,9 +10,7 @@ use reference::{Footprint, MastSites, Network, RadioCell};
 use serde::{Deserialize, Serialize};
 
 use super::facts;
-
-/// The number of the period's first day: below it are the days of the period before.
-pub const FIRST_DAY: u8 = 32;
+pub use super::list_history::FIRST_DAY;
 
 /// Where a cell was on a range of days, or that it had no valid location.
 #[derive(Serialize, Deserialize)]
