@@ -27,13 +27,17 @@ mod listing;
 mod mapping;
 #[path = "../../crates/ingest/src/rows/spaced.rs"]
 mod spaced;
-#[path = "../../crates/ingest/src/rows/workbook.rs"]
-mod workbook;
+// A file that is named by `path` would look for its own modules beside itself.
+#[path = "../../crates/ingest/src/rows"]
+mod reader {
+    pub mod workbook;
+}
 
 use batch::Batch;
 use delimited::{Delimited, Extent, ROW_MOST};
 use listing::{Listed, Listing, Zeek};
 use mapping::CsvOptions;
+use reader::workbook;
 
 fn schema(names: &[String]) -> Arc<Schema> {
     let fields = names.iter().map(|it| Field::new(it, DataType::Utf8, true));

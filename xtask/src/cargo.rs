@@ -39,7 +39,7 @@ pub(crate) fn succeeds(command: &mut Command) -> Outcome {
 /// A built program of tests; those of unit tests sort first.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct TestProgram {
-    is_integration: bool,
+    pub(crate) is_integration: bool,
     pub(crate) path: PathBuf,
     /// The folder of its package.
     pub(crate) package: PathBuf,

@@ -1,25 +1,39 @@
 //! `cargo xtask check`: everything that must hold, in timed stages.
 //!
-//! It ends with a summary of the stages, the slowest tests, the skips and the failures. `--slow` runs the longer checks.
+//! It ends with a summary of the stages, the slowest tests, the skips and the failures. `--quick` checks what a change
+//! touches, and `--slow` runs the longer checks. `cargo xtask test` runs some tests of the same build.
 
 mod build;
 mod compiler;
+mod quick;
 mod runner;
 mod scripts;
 mod slow;
 mod summary;
+mod targets;
+mod watch;
 
 use std::path::{Path, PathBuf};
+use std::time::Instant;
 
 use crate::Outcome;
-use crate::cargo::{cargo, succeeds};
+use crate::cargo::{TestProgram, cargo, succeeds};
 use crate::{advisories, tools};
+use quick::Change;
+use runner::Job;
 pub(crate) use summary::Skip;
 use summary::Summary;
+use targets::{Target, Workspace};
 
 /// What to check.
 #[derive(clap::Args)]
 pub(crate) struct Arguments {
+    /// Only what a change touches, in about five minutes.
+    #[arg(long, conflicts_with = "slow")]
+    quick: bool,
+    /// The change is all since this commit; by default, what is not committed, or else the last commit.
+    #[arg(long, value_name = "COMMIT", requires = "quick")]
+    since: Option<String>,
     /// What takes longer instead: ten million draws, thousands of crashes, every mutant.
     #[arg(long)]
     slow: bool,
@@ -31,49 +45,139 @@ pub(crate) struct Arguments {
     allow_skips: Option<Vec<String>>,
 }
 
-#[expect(clippy::print_stdout, reason = "a task tells what it does")]
+/// Which tests to run.
+#[derive(clap::Args)]
+pub(crate) struct Tests {
+    /// A part of their names, such as `backups::`; of several, any.
+    filters: Vec<String>,
+    /// Build and run only the tests of a crate, such as `ingest`, or one program, such as `ingest/door`.
+    #[arg(long = "in", value_name = "CRATE", value_delimiter = ',')]
+    within: Vec<String>,
+}
+
 pub(crate) fn run(arguments: &Arguments, root: &Path) -> Outcome {
     let mut summary = Summary::default();
     if arguments.slow {
         slow::run(root, arguments.step.as_deref(), &mut summary);
+    } else if arguments.quick {
+        changed(root, &Change::read(root, arguments.since.as_deref())?, &mut summary)?;
     } else {
-        quick(root, &mut summary);
+        whole(root, &mut summary);
     }
     if let Some(allowed) = &arguments.allow_skips {
         summary.refuse_skips_except(allowed);
     }
+    conclude(&summary)
+}
+
+pub(crate) fn test(wanted: &Tests, root: &Path) -> Outcome {
+    let (workspace, mut summary) = (Workspace::read(root)?, Summary::default());
+    let is_in = |label: &str, scope: &String| Path::new(label).starts_with(scope);
+    let labels: Vec<String> = workspace.targets.iter().map(Target::label).collect();
+    if let Some(unknown) =
+        wanted.within.iter().find(|scope| !labels.iter().any(|label| is_in(label, scope)))
+    {
+        return Err(format!("`{unknown}` has no tests; these do: {}", labels.join(", ")).into());
+    }
+    let is_wanted = |label: &str| {
+        wanted.within.is_empty() || wanted.within.iter().any(|scope| is_in(label, scope))
+    };
+    let targets: Vec<&Target> =
+        workspace.targets.iter().filter(|target| is_wanted(&target.label())).collect();
+    let builds =
+        if wanted.within.is_empty() { build::everything() } else { workspace.builds(&targets) };
+    if let Some(programs) =
+        summary.stage("build and clippy", |summary| build::programs(root, &builds, summary))
+    {
+        let tools = installed(root, &mut summary);
+        let jobs = programs.iter().filter(|program| is_wanted(&program.name)).map(|program| {
+            let mut job = Job::of(program, &tools);
+            job.command
+                .args(&wanted.filters)
+                .envs(std::env::vars_os().filter(|(name, _)| name == "QUORATE_WIRES"));
+            job
+        });
+        summary.stage("tests", |summary| runner::run_jobs(jobs, summary));
+    }
+    if summary.passed == 0 && summary.failures.is_empty() {
+        summary
+            .failures
+            .push(format!("no test ran whose name has `{}`", wanted.filters.join("` or `")));
+    }
+    conclude(&summary)
+}
+
+#[expect(clippy::print_stdout, reason = "a task tells what it does")]
+fn conclude(summary: &Summary) -> Outcome {
     println!("{summary}");
     if summary.failures.is_empty() { Ok(()) } else { Err("the check failed".into()) }
 }
 
-/// Tools are installed, and the sources checked, during the build, so that no core waits.
-fn quick(root: &Path, summary: &mut Summary) {
-    let mut beside = Summary::default();
-    let (programs, tools) = std::thread::scope(|scope| {
-        let tools = scope.spawn(|| {
-            sources(root, &mut beside);
-            beside.stage("tools (during the build)", |it| Ok(installed(root, it)))
-        });
-        let programs = summary.stage("build and clippy", |it| build::programs(root, it));
-        (programs, tools.join().unwrap_or_else(|it| std::panic::resume_unwind(it)))
-    });
-    summary.add(beside);
-    if let Some((programs, tools)) = programs.zip(tools) {
-        summary.stage("tests", |it| runner::run(root, &programs, &tools, it));
+fn whole(root: &Path, summary: &mut Summary) {
+    if let Some(Ready { programs, tools }) = prepare(root, &build::everything(), None, summary) {
+        summary.stage("tests", |summary| runner::run(root, &programs, &tools, summary));
     }
 }
 
-/// The checks that need no build.
-fn sources(root: &Path, summary: &mut Summary) {
+fn changed(root: &Path, change: &Change, summary: &mut Summary) -> Outcome {
+    let (started, workspace) = (Instant::now(), Workspace::read(root)?);
+    let targets: Vec<&Target> =
+        workspace.targets.iter().filter(|target| change.needs(target)).collect();
+    let mut builds = workspace.builds(&targets);
+    // It depends on the record of the released Rust items, which so must compile.
+    builds.last_mut().ok_or("nothing to build")?.push("--example=features".to_owned());
+    if let Some(Ready { programs, tools }) = prepare(root, &builds, Some(change), summary) {
+        summary
+            .stage("tests", |summary| change.test(&targets, &programs, &tools, started, summary));
+    }
+    Ok(())
+}
+
+/// What tests run with.
+struct Ready {
+    programs: Vec<TestProgram>,
+    tools: Vec<(&'static str, PathBuf)>,
+}
+
+/// Builds. Tools are installed, and the sources checked, meanwhile, so that no core waits.
+fn prepare(
+    root: &Path,
+    builds: &[Vec<String>],
+    change: Option<&Change>,
+    summary: &mut Summary,
+) -> Option<Ready> {
+    let mut beside = Summary::default();
+    let (programs, tools) = std::thread::scope(|scope| {
+        let tools = scope.spawn(|| {
+            sources(root, change, &mut beside);
+            beside.stage("tools (during the build)", |summary| Ok(installed(root, summary)))
+        });
+        let programs =
+            summary.stage("build and clippy", |summary| build::programs(root, builds, summary));
+        (programs, tools.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)))
+    });
+    summary.add(beside);
+    Some(Ready { programs: programs?, tools: tools? })
+}
+
+/// The checks that need no build: all, or those that a change concerns.
+fn sources(root: &Path, change: Option<&Change>, summary: &mut Summary) {
+    let concerns = |endings: &[&str]| change.is_none_or(|change| change.has_any(endings));
     summary.stage("format (during the build)", |_| {
         succeeds(cargo(root).args(["fmt", "--all", "--check"]))
     });
-    summary.stage("dependencies (during the build)", |summary| {
-        summary.skips.extend(compiler::check(root)?);
-        summary.skips.extend(advisories::check(root)?);
-        tests_stay_in_tests(root)
-    });
-    summary.stage("Python and JavaScript (during the build)", |it| scripts::lint(root, it));
+    if concerns(&["toml", "lock"]) {
+        summary.stage("dependencies (during the build)", |summary| {
+            summary.skips.extend(compiler::check(root)?);
+            summary.skips.extend(advisories::check(root)?);
+            tests_stay_in_tests(root)
+        });
+    }
+    if concerns(&["py", "js", "mjs", "cjs"]) {
+        summary.stage("Python and JavaScript (during the build)", |summary| {
+            scripts::lint(root, summary)
+        });
+    }
 }
 
 /// The variables that tell the tests where their tools are.

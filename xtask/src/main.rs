@@ -43,6 +43,8 @@ struct Arguments {
 enum Command {
     /// Check everything: format, lints, tests, documentation tests.
     Check(check::Arguments),
+    /// Run some tests, from the build that the check uses.
+    Test(check::Tests),
     /// Run a workload and its peer in one run, and print the ratio.
     Bench(bench::Arguments),
     /// Take the program through an operator's life in each geography, and print its scoreboard.
@@ -94,6 +96,7 @@ fn root() -> PathBuf {
 fn main() -> ExitCode {
     let outcome = match Arguments::parse().command {
         Command::Check(arguments) => check::run(&arguments, &root()),
+        Command::Test(wanted) => check::test(&wanted, &root()),
         Command::Bench(arguments) => bench::run(&arguments, &root()),
         Command::Rehearsal(arguments) => rehearsal::run(&arguments, &root()),
         Command::Mutants(arguments) => mutants::run(&arguments, &root()),

@@ -152,15 +152,14 @@ mod tests {
     #[test]
     fn every_test_that_a_command_names_is_in_the_package_that_it_names() {
         for name in ["docs/recipes.md", "CONTRIBUTING.md"] {
-            for command in page(name).split('`').filter(|it| it.contains("cargo test ")) {
-                let after = |flag: &str| command.split(' ').skip_while(|it| *it != flag).nth(1);
-                let (Some(package), Some(test)) = (after("-p"), after("--test")) else { continue };
-                let folder = package.strip_prefix("quorate-").unwrap_or(package);
-                let file = crate::root().join(format!("crates/{folder}/tests/{test}"));
-                assert!(
-                    file.with_extension("rs").exists() || file.join("main.rs").exists(),
-                    "{name}: `{command}`"
-                );
+            let text = page(name);
+            let scopes =
+                text.split("test --in ").skip(1).filter_map(|rest| rest.split([' ', '`']).next());
+            let scopes: Vec<&str> = scopes.flat_map(|list| list.split(',')).collect();
+            assert!(!scopes.is_empty(), "{name}");
+            for scope in scopes.into_iter().filter(|scope| *scope != "xtask") {
+                let path = crate::root().join("crates").join(scope.replace('/', "/tests/"));
+                assert!(path.exists() || path.with_extension("rs").exists(), "{name}: `{scope}`");
             }
         }
     }

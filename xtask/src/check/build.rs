@@ -1,42 +1,75 @@
 //! Builds the workspace with clippy as its compiler, so that one build serves lints and tests.
 
 use std::collections::BTreeSet;
+use std::env;
 use std::error::Error;
+use std::io::{BufRead, BufReader};
 use std::path::Path;
 use std::process::{Command, Stdio};
+use std::time::Instant;
 
 use serde_json::Value;
 
 use super::summary::Summary;
+use super::watch::PROGRESS_EVERY;
 use crate::cargo::{TestProgram, cargo};
 
-/// A cargo command on the whole workspace that uses this build.
-pub(super) fn linting(root: &Path, command: &str) -> Command {
+/// Cargo, set up for this build.
+pub(super) fn linting(root: &Path) -> Command {
     let mut cargo = cargo(root);
-    cargo.args([command, "--locked", "--quiet", "--workspace"]);
-    cargo.env("RUSTC_WORKSPACE_WRAPPER", "clippy-driver");
-    // Calls are inlined only within a unit, and the tests take longer than the build.
-    cargo.env("CARGO_PROFILE_DEV_CODEGEN_UNITS", "1").env("CARGO_INCREMENTAL", "0");
+    cargo.args(["--locked", "--quiet"]).env("RUSTC_WORKSPACE_WRAPPER", "clippy-driver");
+    if env::var_os("RUSTC_WRAPPER").is_none() {
+        cargo.env("RUSTC_WRAPPER", root.join(".ci/rustc"));
+    }
+    // Calls are inlined only within a unit, so one unit runs the tests soonest. After an edit, only changed units compile.
+    let is_built_once = env::var_os("CARGO_INCREMENTAL").is_some_and(|setting| setting == "0");
+    cargo.env("CARGO_PROFILE_DEV_CODEGEN_UNITS", if is_built_once { "1" } else { "64" });
     cargo
 }
 
-/// The test programs. A warning is a failure, which does not keep the tests from running.
+/// The arguments that build every target.
+pub(super) fn everything() -> Vec<Vec<String>> {
+    vec![
+        ["build", "--workspace", "--all-targets", "--keep-going", "--timings"]
+            .map(str::to_owned)
+            .into(),
+    ]
+}
+
+/// The test programs of these cargo commands. A warning is a failure, which does not keep the tests from running.
 #[expect(clippy::print_stdout, reason = "a task tells what it does")]
 pub(super) fn programs(
     root: &Path,
+    builds: &[Vec<String>],
     summary: &mut Summary,
 ) -> Result<Vec<TestProgram>, Box<dyn Error>> {
-    let arguments = ["--all-targets", "--keep-going", "--timings", "--message-format=json"];
-    let built = linting(root, "build").args(arguments).stderr(Stdio::inherit()).output()?;
-    let lines = String::from_utf8(built.stdout)?;
-    for message in lines.lines().filter_map(message).collect::<BTreeSet<_>>() {
-        println!("{message}");
-        summary.failures.push(message.lines().take(2).collect());
+    let (mut programs, mut messages, mut last_progress) =
+        (Vec::new(), BTreeSet::new(), Instant::now());
+    for arguments in builds {
+        let mut cargo = linting(root)
+            .args(arguments)
+            .arg("--message-format=json")
+            .stdout(Stdio::piped())
+            .spawn()?;
+        for line in BufReader::new(cargo.stdout.take().ok_or("cargo has no output")?).lines() {
+            let line = line?;
+            programs.extend(TestProgram::of(&line));
+            if let Some(message) = message(&line).filter(|message| messages.insert(message.clone()))
+            {
+                println!("{message}");
+                summary.failures.push(message.lines().take(2).collect());
+            } else if last_progress.elapsed() >= PROGRESS_EVERY
+                && let Some(name) = serde_json::from_str::<Value>(&line)?["target"]["name"].as_str()
+            {
+                println!("{:>8}  built up to {name}", "…");
+                last_progress = Instant::now();
+            }
+        }
+        if !cargo.wait()?.success() {
+            return Err("the workspace does not compile".into());
+        }
     }
-    if !built.status.success() {
-        return Err("the workspace does not compile".into());
-    }
-    Ok(lines.lines().filter_map(TestProgram::of).collect())
+    Ok(programs)
 }
 
 /// The warning or error in a line of cargo's JSON, as the compiler would print it.

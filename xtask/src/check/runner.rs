@@ -4,12 +4,13 @@
 
 use std::cmp::Reverse;
 use std::path::{Path, PathBuf};
-use std::process::Command;
+use std::process::{Command, Stdio};
 use std::sync::Mutex;
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use super::build::linting;
 use super::summary::{Skip, Summary};
+use super::watch::{self, Ending};
 use crate::Outcome;
 use crate::cargo::{TestProgram, plain};
 use crate::tools::POSTGRESQL;
@@ -22,10 +23,16 @@ const WIRES: &str = "server/wires";
 const ONLY_WITH_POSTGRESQL: [&str; 5] =
     ["wires::fuzz::", "wires::monitoring::", "wires::places::", "wires::trail::", "wires::files::"];
 
+/// A program that is silent for so long has hung. On a slow machine the longest test takes a few minutes, and with all
+/// its cases many times as long.
+fn patience() -> Duration {
+    Duration::from_mins(testkit::cases(15, 180))
+}
+
 /// A process that runs tests.
-struct Job {
-    name: String,
-    command: Command,
+pub(super) struct Job {
+    pub name: String,
+    pub command: Command,
 }
 
 /// Runs the tests of `programs` and of the documentation, with `tools` in their environment.
@@ -53,12 +60,16 @@ pub(super) fn run(
     } else {
         summary.skips.insert(Skip { need: POSTGRESQL.need.into(), what: again.name });
     }
-    let mut command = linting(root, "test");
+    let mut command = linting(root);
     // Only their names have a file in them. `--doc` selects fewer targets, and Cargo would build dependencies again.
-    command.args(["--", ".rs"]);
+    command.args(["test", "--workspace", "--", ".rs"]);
     jobs.push(Job { name: "documentation".to_owned(), command });
+    run_jobs(jobs.into_iter(), summary)
+}
 
-    let jobs = Mutex::new(jobs.into_iter());
+/// Runs jobs in their order, two at a time.
+pub(super) fn run_jobs(jobs: impl Iterator<Item = Job> + Send, summary: &mut Summary) -> Outcome {
+    let jobs = Mutex::new(jobs);
     let next = || jobs.lock().ok()?.next();
     let work = || std::iter::from_fn(next).map(Job::run).collect::<Vec<_>>();
     let (own, other) = std::thread::scope(|scope| {
@@ -72,7 +83,7 @@ pub(super) fn run(
 }
 
 impl Job {
-    fn of(program: &TestProgram, tools: &[(&str, PathBuf)]) -> Self {
+    pub fn of(program: &TestProgram, tools: &[(&str, PathBuf)]) -> Self {
         let mut command = plain(&program.path);
         command.current_dir(&program.package).env("CARGO_MANIFEST_DIR", &program.package);
         // The harness tells the time of each test only as an unstable option.
@@ -85,13 +96,22 @@ impl Job {
     #[expect(clippy::print_stdout, reason = "a task tells what it does")]
     fn run(mut self) -> Summary {
         let (mut found, started) = (Summary::default(), Instant::now());
-        let (passed, output) = match self.command.output() {
-            Ok(it) => (it.status.success(), [it.stdout, it.stderr].concat()),
-            Err(cause) => (false, cause.to_string().into_bytes()),
-        };
-        let output = String::from_utf8_lossy(&output);
+        let mut output = String::new();
+        self.command.stdin(Stdio::null());
+        let ending =
+            watch::run(&self.name, self.command, patience(), &mut output).unwrap_or_else(|cause| {
+                output += &cause.to_string();
+                Ending::Failed
+            });
         found.read(&self.name, &output);
-        if !passed {
+        if ending == Ending::Hung {
+            found.failures.push(format!(
+                "{} hung, and was stopped: {}",
+                self.name,
+                watch::progress(&output)
+            ));
+        }
+        if ending != Ending::Passed {
             println!("{output}");
             if found.failures.is_empty() {
                 found.failures.push(self.name.clone());

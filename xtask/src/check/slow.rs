@@ -3,6 +3,7 @@
 use std::io::{BufRead, BufReader};
 use std::path::Path;
 
+use super::build::linting;
 use super::summary::Summary;
 use crate::Outcome;
 use crate::cargo::cargo;
@@ -23,11 +24,11 @@ const STEPS: &[Step] = &[
     Step {
         name: "large-groups",
         title: "Complementary suppression of the residents of the whole country",
-        command: "test --locked --quiet --workspace --lib -- --ignored large_groups_are_published",
+        command: "test --workspace --lib -- --ignored large_groups_are_published",
     },
     Step {
         name: "cases",
-        title: "All cases of the tests of which the quick check runs a sample",
+        title: "All cases of the tests of which the check runs a sample",
         command: "--config env.QUORATE_ALL_CASES='1' xtask check",
     },
     Step {
@@ -43,12 +44,12 @@ const STEPS: &[Step] = &[
     Step {
         name: "nightly",
         title: "A nightly run killed at each call that commits something",
-        command: "test --locked --quiet --workspace --test command_line -- --ignored --nocapture nightly::",
+        command: "test --workspace --test command_line -- --ignored --nocapture nightly::",
     },
     Step {
         name: "quarter",
         title: "A seeded quarter of nights, in which a person is needed only for decisions",
-        command: "test --locked --quiet --workspace --bin quorate -- --ignored --nocapture nightly::tests::quarter",
+        command: "test --workspace --bin quorate -- --ignored --nocapture nightly::tests::quarter",
     },
     Step {
         name: "rehearsal",
@@ -58,27 +59,27 @@ const STEPS: &[Step] = &[
     Step {
         name: "cluster",
         title: "A load, a release and a question on a cluster, under a hundred schedules of faults",
-        command: "test --locked --quiet --workspace --test command_line -- --ignored --nocapture cluster::",
+        command: "test --workspace --test command_line -- --ignored --nocapture cluster::",
     },
     Step {
         name: "roles",
         title: "Every role on every command, protocol and page, after generated decisions",
-        command: "test --locked --quiet --workspace --test command_line -- --ignored --nocapture roles::",
+        command: "test --workspace --test command_line -- --ignored --nocapture roles::",
     },
     Step {
         name: "protocols",
         title: "Every file of statements over every protocol",
-        command: "--config env.QUORATE_ALL_CASES='1' test --locked --quiet --workspace --test wires -- files::",
+        command: "--config env.QUORATE_ALL_CASES='1' test --workspace --test wires -- files::",
     },
     Step {
         name: "month",
         title: "A month's reserve, asked for until it refuses",
-        command: "test --locked --quiet --workspace --test questions -- --ignored within::",
+        command: "test --workspace --test questions -- --ignored within::",
     },
     Step {
         name: "reuse",
         title: "Walks of questions over each view, in which different rows never share an answer",
-        command: "test --locked --quiet --workspace --test questions -- --ignored reuse::",
+        command: "test --workspace --test questions -- --ignored reuse::",
     },
     Step {
         name: "questions",
@@ -88,12 +89,12 @@ const STEPS: &[Step] = &[
     Step {
         name: "attacks",
         title: "The mechanism games at full size, against the figures of independent implementations",
-        command: "test --locked --quiet --workspace --lib -- --ignored --nocapture acceptance:: query_search::",
+        command: "test --workspace --lib -- --ignored --nocapture acceptance:: query_search::",
     },
     Step {
         name: "manuals",
         title: "The commands of the manuals that build optimised programs or run all attacks",
-        command: "test --locked --quiet --workspace --test tutorials -- --ignored",
+        command: "test --workspace --test tutorials -- --ignored",
     },
     Step {
         name: "packages",
@@ -133,22 +134,22 @@ const STEPS: &[Step] = &[
     Step { name: "mutants", title: "Mistakes that a test must catch", command: "xtask mutants" },
 ];
 
-/// Parts of the quick check that can be named as steps; they run only then.
-const QUICK: &[Step] = &[Step {
+/// Parts of the ordinary check that can be named as steps; they run only then.
+const ORDINARY: &[Step] = &[Step {
     name: "postgresql",
     title: "The tests of the protocols with private PostgreSQL instances",
-    command: "--config env.QUORATE_WIRES='postgresql' test --locked --quiet --workspace --test wires",
+    command: "--config env.QUORATE_WIRES='postgresql' test --workspace --test wires",
 }];
 
 /// The names of all steps, in order.
 pub(super) fn names() -> Vec<&'static str> {
-    STEPS.iter().chain(QUICK).map(|it| it.name).collect()
+    STEPS.iter().chain(ORDINARY).map(|it| it.name).collect()
 }
 
 /// Runs every step, or `only` one of them.
 pub(super) fn run(root: &Path, only: Option<&str>, summary: &mut Summary) {
     let slow = STEPS.iter().filter(|it| only.is_none_or(|only| only == it.name));
-    for step in slow.chain(QUICK.iter().filter(|it| only == Some(it.name))) {
+    for step in slow.chain(ORDINARY.iter().filter(|it| only == Some(it.name))) {
         summary.stage(&format!("{}: {}", step.name, step.title), |it| step.run(root, it));
     }
 }
@@ -157,7 +158,9 @@ impl Step {
     #[expect(clippy::print_stdout, reason = "a task tells what it does")]
     fn run(&self, root: &Path, summary: &mut Summary) -> Outcome {
         let (output, input) = std::io::pipe()?;
-        let mut child = cargo(root)
+        // Tests come from the check's build.
+        let is_test = self.command.split(' ').any(|word| word == "test");
+        let mut child = if is_test { linting(root) } else { cargo(root) }
             .args(self.command.split(' '))
             .stderr(input.try_clone()?)
             .stdout(input)

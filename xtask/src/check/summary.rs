@@ -24,7 +24,7 @@ pub(crate) struct Skip {
 pub(super) struct Summary {
     stages: Vec<(Duration, String)>,
     times: Vec<(Duration, String)>,
-    passed: u32,
+    pub(super) passed: u32,
     ignored: u32,
     pub(super) skips: BTreeSet<Skip>,
     pub(super) failures: Vec<String>,

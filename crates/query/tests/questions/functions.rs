@@ -1,6 +1,6 @@
 //! Generates docs/functions.md from the functions that statements may call.
 //!
-//! `QUORATE_BLESS=1 cargo test -p quorate-query --test questions` writes it again.
+//! `QUORATE_BLESS=1 cargo xtask test --in query/questions` writes it again.
 
 use std::path::Path;
 
@@ -9,7 +9,7 @@ use query::allowed::{self, OF_CATALOG, TABLE};
 const INTRODUCTION: &str = "\
 # Functions
 
-<!-- Made by QUORATE_BLESS=1 cargo test -p quorate-query --test questions; do not edit. -->
+<!-- Made by QUORATE_BLESS=1 cargo xtask test --in query/questions; do not edit. -->
 
 Quorate's own functions are `lo`, `hi`, `dp_cost`, `dp_budget`, and `to_char` of a date.
 Any other function that is not listed here is refused with `Q02`. The list holds for released tables, answers and the catalog, on the command line and
@@ -45,7 +45,7 @@ fn the_page_of_functions_lists_what_may_be_called() {
     ]
     .concat();
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs/functions.md");
-    let again = "QUORATE_BLESS=1 cargo test -p quorate-query --test questions";
+    let again = "QUORATE_BLESS=1 cargo xtask test --in query/questions";
     if std::env::var_os("QUORATE_BLESS").is_some() {
         std::fs::write(&path, &page).unwrap();
     }

@@ -1,6 +1,6 @@
 //! Generates docs/questions.md from the rules, the views and the planner's actual output.
 //!
-//! `QUORATE_BLESS=1 cargo test -p quorate-query --test questions` writes it again.
+//! `QUORATE_BLESS=1 cargo xtask test --in query/questions` writes it again.
 
 use std::fmt::Write;
 use std::path::Path;
@@ -14,7 +14,7 @@ use super::world::Operator;
 const INTRODUCTION: &str = "\
 # Questions in SQL
 
-<!-- Made by QUORATE_BLESS=1 cargo test -p quorate-query --test questions; do not edit. -->
+<!-- Made by QUORATE_BLESS=1 cargo xtask test --in query/questions; do not edit. -->
 
 A question is one `SELECT` statement about groups of people. Its numbers describe 50 people or more, contain noise, and are charged to the
 month's privacy budget. Whatever you calculate from an answer is free.
@@ -172,7 +172,7 @@ fn the_page_says_what_the_planner_says() {
     if std::env::var_os("QUORATE_BLESS").is_some() {
         std::fs::write(&path, &page).unwrap();
     }
-    let again = "QUORATE_BLESS=1 cargo test -p quorate-query --test questions";
+    let again = "QUORATE_BLESS=1 cargo xtask test --in query/questions";
     let held = std::fs::read_to_string(&path).unwrap_or_default();
     assert!(held == page, "docs/questions.md is not what the planner says; run  {again}");
 }

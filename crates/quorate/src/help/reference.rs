@@ -9,7 +9,7 @@ use clap::{Arg, Command};
 
 use super::{groups, with_examples};
 
-const AGAIN: &str = "QUORATE_BLESS=1 cargo test -p quorate --bin quorate help::";
+const AGAIN: &str = "QUORATE_BLESS=1 cargo xtask test --in quorate/quorate help::";
 
 const INTRODUCTION: &str = "\
 This page has what `quorate help COMMAND` prints. [The tutorial](tutorial.md) shows the main commands at work.
