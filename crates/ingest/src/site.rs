@@ -48,7 +48,7 @@ impl<'list> SiteFinder<'list> {
     #[must_use]
     pub fn new(list: &'list SiteList, hosts: Option<&'list Hosts>) -> Self {
         let positions = list.sites.iter().map(|site| site.domain.as_str()).zip(0..).collect();
-        let all = list.sites.iter().chain(&SiteList::built_in().sites);
+        let all = list.sites.iter().chain(&SiteList::as_packed().sites);
         let sensitive =
             all.filter(|site| site.sensitive).map(|site| site.domain.as_str()).collect();
         Self { list, hosts, positions, sensitive, remembered: HashMap::new() }
@@ -81,7 +81,7 @@ impl<'list> SiteFinder<'list> {
         // Neither a broad entry of an operator's list nor a rule covers a host that is sensitive.
         let domains: Vec<&str> = domains_of(&host).collect();
         let is_listed_as_sensitive = domains.iter().any(|name| self.sensitive.contains(name))
-            && (is_sensitive(SiteList::built_in(), &host) || is_sensitive(self.list, &host));
+            && (is_sensitive(SiteList::as_packed(), &host) || is_sensitive(self.list, &host));
         if is_listed_as_sensitive
             || domains.iter().any(|name| hosts.get(name) == Some(Err(Reason::SensitiveSite)))
         {
@@ -235,7 +235,7 @@ mod tests {
 
     #[test]
     fn what_is_sensitive_by_itself_is_so_under_a_wide_entry() {
-        let known = SiteList::built_in().sites.iter().find(|it| it.sensitive).unwrap();
+        let known = SiteList::as_packed().sites.iter().find(|it| it.sensitive).unwrap();
         let (_, suffix) = known.domain.split_once('.').unwrap();
         let list = format!("domain,category,sensitive\n{suffix},All,false\n");
         let list = SiteList::from_csv(&list).unwrap();

@@ -35,6 +35,10 @@ pub fn of(mapping: &Mapping, built_in: &SiteList, additions: &Additions) -> Resu
         None => built_in.clone(),
     };
     additions.apply(&mut list);
+    // No list of the operator's opens a site that is sensitive in its country.
+    for site in &mut list.sites {
+        site.sensitive |= is_sensitive(built_in, &site.domain);
+    }
     if let Some(file) = &mapping.visits.brands {
         let matching = mapping.sites.as_ref().map(|it| it.matching).unwrap_or_default();
         own::add_brands(
@@ -76,7 +80,7 @@ pub fn grown(
     let mut next = list.without_changes();
     // A newer program may know a site's name, or that it is sensitive. The door drops it then, and the list stays.
     for (site, before) in next.sites.iter_mut().zip(&frozen.sites) {
-        if is_sensitive(SiteList::built_in(), &site.domain) {
+        if is_sensitive(SiteList::as_packed(), &site.domain) {
             site.sensitive = before.sensitive;
         }
         if mapping.sites.is_none() {

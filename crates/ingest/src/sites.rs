@@ -68,6 +68,7 @@ pub fn update(instance: &Instance, added: Option<&Path>) -> Result<bool> {
     versions.push(version);
     manifest.web.versions = versions;
     manifest.web.built_in_sites = Some(SiteList::built_in().sites.len());
+    manifest.web.mark_sites_for(&instance.config.country());
     batch.commit(&manifest)?;
     sweep(instance, &manifest, WhileRead::Leave)?;
     Ok(true)
@@ -89,9 +90,10 @@ fn wanted_list(instance: &Instance, additions: &Additions) -> Result<SiteList> {
     let has_own_list = mappings.iter().any(|mapping| mapping.sites.is_some());
     mappings
         .retain(|mapping| mapping.class == Class::Web && mapping.sites.is_some() == has_own_list);
+    let built_in = SiteList::built_in_for(&instance.config.country());
     let mut wanted: Option<SiteList> = None;
     for mapping in mappings {
-        let list = site_list::of(&mapping, SiteList::built_in(), additions)?;
+        let list = site_list::of(&mapping, &built_in, additions)?;
         // An alias that the new list contradicts would stop the next load.
         Hosts::default().with_files(&mapping, &list, &list, &mut Vec::new())?;
         if wanted.is_some_and(|other| !other.is_same_as(&list)) {

@@ -27,12 +27,12 @@ pub use label::{for_sheet, from_sheet};
 pub use numbering::{MobileNumber, Numbering};
 pub use people::{AgeBand, Gender};
 pub use pyramid::Pyramid;
-#[doc(hidden)]
-pub use sites::roles;
 pub use sites::{
     BrandChange, Category, HostKind, Site, SiteList, SiteListError, Taxonomy, TaxonomyError,
     VISIT_GAP_SECONDS, VISIT_TAIL_SECONDS, domains_of, known_hosts,
 };
+#[doc(hidden)]
+pub use sites::{revealing_sites, roles};
 
 /// Who must be named wherever a map is shown.
 pub const ATTRIBUTION: &str = include_str!("../pack/ATTRIBUTION.txt");

@@ -5,6 +5,7 @@
 
 mod csv;
 mod hosts;
+mod revealing;
 pub mod roles;
 mod site;
 mod taxonomy;
@@ -16,6 +17,7 @@ use crate::pack;
 
 pub use self::csv::SiteListError;
 pub use hosts::{HostKind, domains_of, known_hosts};
+pub use revealing::revealing_sites;
 pub use site::{BrandChange, Site};
 pub use taxonomy::{Category, Taxonomy, TaxonomyError};
 
@@ -45,14 +47,42 @@ pub struct SiteList {
     iab_codes: BTreeMap<String, String>,
 }
 
-static BUILT_IN: LazyLock<SiteList> =
+static BUILT_IN: LazyLock<SiteList> = LazyLock::new(|| SiteList::built_in_for("GB"));
+
+static PACKED: LazyLock<SiteList> =
     LazyLock::new(|| SiteList::from_csv(pack::SITES).unwrap_or_else(|_| SiteList::of(Vec::new())));
 
 impl SiteList {
-    /// The list that the product ships.
+    /// The list that the product ships, for an operator in Great Britain.
     #[must_use]
     pub fn built_in() -> &'static Self {
         &BUILT_IN
+    }
+
+    /// The same for an operator in a country, by its code of ISO 3166: which sites show ethnic origin depends on it.
+    #[must_use]
+    pub fn built_in_for(country: &str) -> Self {
+        PACKED.clone().with_sensitive(revealing_sites(country))
+    }
+
+    /// The pack's list, whose sensitive sites are so in every country and in every vault.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn as_packed() -> &'static Self {
+        &PACKED
+    }
+
+    /// The list with these of its sites marked as sensitive too.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_sensitive(mut self, domains: impl IntoIterator<Item = impl AsRef<str>>) -> Self {
+        for domain in domains {
+            let position = self.index_of(domain.as_ref()).and_then(|at| usize::try_from(at).ok());
+            if let Some(site) = position.and_then(|at| self.sites.get_mut(at)) {
+                site.sensitive = true;
+            }
+        }
+        self
     }
 
     /// A list of these sites, each its own brand.

@@ -5,6 +5,7 @@ mod zone;
 
 pub use day_range::DayRange;
 use jiff::Timestamp;
+pub(crate) use zone::country_of;
 pub use zone::time_zone;
 
 /// Provides the time; only [`SystemClock`] reads the system clock.

@@ -94,6 +94,7 @@ pub struct Vault {
     keys: PathBuf,
     manifest: Manifest,
     zone: TimeZone,
+    country: String,
 }
 
 /// Everything that a scan of one period reads.
@@ -242,8 +243,13 @@ impl Vault {
     /// `F10` when the manifest is damaged; a fault when it cannot be read.
     pub fn open(instance: &Instance) -> Result<Self> {
         let folder = instance.vault_dir();
-        let manifest = Manifest::read(&folder)?;
-        Ok(Self { folder, keys: instance.config.keys_dir.clone(), manifest, zone: instance.zone() })
+        let (mut manifest, country) = (Manifest::read(&folder)?, instance.config.country());
+        // No plan names its sites yet. The first load freezes them.
+        if manifest.periods.is_empty() && manifest.sites.is_none() {
+            manifest.web.mark_sites_for(&country);
+        }
+        let keys = instance.config.keys_dir.clone();
+        Ok(Self { folder, keys, manifest, zone: instance.zone(), country })
     }
 
     /// The periods that hold anything, ascending.

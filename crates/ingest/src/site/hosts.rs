@@ -33,7 +33,7 @@ impl Hosts {
         let mut hosts = Self { rules: HashMap::new(), roles: roles.map(|_| Roles::default()) };
         // What this program knows to be sensitive is so at once, whichever list the month has.
         for (host, fact) in facts(BUILT_IN) {
-            if matches!(fact, HostFact::Kind(HostKind::Site(site)) if is_sensitive(SiteList::built_in(), site))
+            if matches!(fact, HostFact::Kind(HostKind::Site(site)) if is_sensitive(SiteList::as_packed(), site))
             {
                 hosts.set(host, Err(Reason::SensitiveSite));
             }

@@ -52,7 +52,7 @@ impl Additions {
             let position = list.put(Site {
                 domain: domain.clone(),
                 category: added.category.clone(),
-                sensitive: added.sensitive || is_sensitive(SiteList::built_in(), domain),
+                sensitive: added.sensitive || is_sensitive(SiteList::as_packed(), domain),
                 weight: 1.0,
                 label: added.name.clone(),
             });

@@ -39,7 +39,7 @@ pub(super) fn read(from: &SitesFrom, mapping: &Mapping) -> Result<SiteList> {
         }
         // What is sensitive on the built-in list, or by its IAB code, is so on every list.
         let sensitive = is_flagged(&row, flag)?
-            || is_sensitive(SiteList::built_in(), &domain)
+            || is_sensitive(SiteList::as_packed(), &domain)
             || tree.as_ref().is_some_and(|it| it.is_sensitive(&own));
         let (category, code) = match &tree {
             Some(tree) => at_tier(&row, tree, &own, from.tier.unwrap_or(1))?,

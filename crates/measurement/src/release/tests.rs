@@ -50,7 +50,7 @@ pub(super) fn plan() -> PrivatePlan {
         extends: None,
         tops_up: None,
         selected: None,
-        codes: Codes::new(Geography::built_in(), &SiteList::built_in().first(220), &[]),
+        codes: Codes::new(Geography::built_in(), &SiteList::as_packed().first(220), &[]),
     }
 }
 

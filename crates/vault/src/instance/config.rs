@@ -180,6 +180,16 @@ fn default_memory() -> u64 {
 }
 
 impl Config {
+    /// The operator's country, by its code of ISO 3166: that of its phone numbers, else that of its time zone, else `GB`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn country(&self) -> String {
+        let of_numbers = self.numbering.as_ref().map(|numbering| numbering.country().to_owned());
+        of_numbers
+            .or_else(|| crate::clock::country_of(&self.timezone))
+            .unwrap_or_else(|| "GB".to_owned())
+    }
+
     /// An amount of memory such as `2 GB`, in bytes.
     ///
     /// # Errors

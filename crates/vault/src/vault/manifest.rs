@@ -71,10 +71,20 @@ pub struct Manifest {
 pub struct WebRecord {
     /// How long the built-in list was when the vault was made, or last took it; formats up to 6 did not say.
     pub built_in_sites: Option<usize>,
+    /// The sites that were sensitive then in the operator's country, beyond those that the pack marks.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub marked_sites: Vec<String>,
     /// The versions of the lists, the oldest first; formats up to 6 had only [`Manifest::sites`].
     pub versions: Vec<ListVersion>,
     /// The kinds of logs that each month has.
     pub logs: BTreeMap<String, Vec<WebLog>>,
+}
+
+impl WebRecord {
+    /// Takes this program's judgement of which built-in sites are sensitive in a country.
+    pub fn mark_sites_for(&mut self, country: &str) {
+        self.marked_sites = reference::revealing_sites(country).map(str::to_owned).collect();
+    }
 }
 
 /// The lists of sites and hosts from one month on.

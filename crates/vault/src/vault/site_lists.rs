@@ -38,10 +38,34 @@ impl Vault {
     pub fn site_list(&self, version: Option<&ListVersion>) -> Result<SiteList> {
         let Some(ListVersion { sites, .. }) = version else {
             let count = self.manifest.web.built_in_sites.unwrap_or(FIRST_BUILT_IN_SITES);
-            return Ok(SiteList::built_in().first(count));
+            let packed = SiteList::as_packed().first(count);
+            return Ok(packed.with_sensitive(&self.manifest.web.marked_sites));
         };
         let list = SiteList::from_csv(&self.list_text(sites)?);
         list.map_err(|cause| damaged(&self.folder.join(&sites.file), &cause.to_string()))
+    }
+
+    /// This program's built-in list, as judged for the operator's country.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn todays_built_in_sites(&self) -> SiteList {
+        SiteList::built_in_for(&self.country)
+    }
+
+    /// The sites that a list of the vault leaves open, and that this program takes for sensitive.
+    #[doc(hidden)]
+    pub fn newly_sensitive_sites(&self) -> Result<BTreeSet<String>> {
+        let (today, versions) = (self.todays_built_in_sites(), self.list_versions());
+        let mut domains = BTreeSet::new();
+        for at in 0..versions.len().max(1) {
+            for site in self.site_list(versions.get(at))?.sites {
+                let judged = today.site_of(&site.domain).and_then(|number| today.site(number));
+                if !site.sensitive && judged.is_some_and(|judged| judged.sensitive) {
+                    domains.insert(site.domain);
+                }
+            }
+        }
+        Ok(domains)
     }
 
     /// The text of one of a version's files.
