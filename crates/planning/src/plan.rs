@@ -251,7 +251,8 @@ impl PrivatePlan {
     /// [`Error`] `P05` when its numbers allow no mechanism.
     pub fn mechanism(&self, family: &Family, marginal: &Marginal) -> Result<Mechanism> {
         let limit = marginal.contribution_bound(family);
-        Mechanism::new(self.floor, limit, marginal.gate_cost(), marginal.weights.as_ref())
+        let used = Budget { rho: self.rho_used_by_people(family, marginal), delta: marginal.delta };
+        Mechanism::new(self.floor, limit, used, marginal.weights.as_ref())
             .map_err(|cause| self.no_mechanism(&marginal.name, &cause))
     }
 

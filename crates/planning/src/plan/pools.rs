@@ -57,7 +57,7 @@ impl PrivatePlan {
         })
     }
 
-    /// The least variance of each of these tables.
+    /// The least variance with which a cell of these tables may tell its people, by all its figures together.
     fn variance_beside_pools(&self) -> u64 {
         let (mut tables, mut dividing) = (0_u64, 0_u64);
         for (family, table) in self.beside_pools() {
@@ -87,6 +87,41 @@ impl PrivatePlan {
         self
     }
 
+    /// Whether noise protects any sum between a pooled table and another.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_tables_beside_pools(&self) -> bool {
+        self.beside_pools().next().is_some()
+    }
+
+    /// That variance, for a table beside pools whose sums count its people a second time.
+    fn variance_shared_with_sums(&self, table: &Marginal) -> Option<u64> {
+        let is_beside = || self.beside_pools().any(|(_, beside)| beside.name == table.name);
+        (!table.sums.is_empty() && is_beside()).then(|| self.variance_beside_pools())
+    }
+
+    /// What the people of a table use of their price: beside pools they leave half of the precision to its sums.
+    pub(super) fn rho_used_by_people(&self, family: &Family, table: &Marginal) -> Rho {
+        let least = 2 * self.variance_shared_with_sums(table).unwrap_or_default();
+        table.rho_for_variance(family, table.rho, least)
+    }
+
+    /// The least variance of each sum of a table, in squares of people; zero unless the table is beside pools.
+    ///
+    /// Precisions add, and the sums share what the people leave. If 50 is allowed, people with a noise of 100 leave
+    /// 1/50² − 1/100², so one sum needs a noise of 58.
+    #[doc(hidden)]
+    pub fn least_variance_of_sums(&self, family: &Family, table: &Marginal) -> Result<u64> {
+        let Some(together) = self.variance_shared_with_sums(table).map(u128::from) else {
+            return Ok(0);
+        };
+        let of_people = self.mechanism(family, table)?.ordinary().variance;
+        let of_people = of_people.numerator() / of_people.denominator();
+        let of_one = (together * of_people).div_ceil(of_people.saturating_sub(together).max(1));
+        let each: u128 = table.sums.iter().map(|_| of_one).sum();
+        Ok(u64::try_from(each).unwrap_or(u64::MAX))
+    }
+
     /// Refuses a plan in which a pooled table and another could be subtracted with little noise.
     pub(crate) fn check_pools(&self) -> Result<()> {
         let least = u32::try_from(self.variance_beside_pools()).map_or(f64::INFINITY, f64::from);
@@ -109,6 +144,17 @@ impl PrivatePlan {
             }
         }
         Ok(())
+    }
+}
+
+impl Marginal {
+    /// As much of a price as leaves its cells a variance of `least` squared people. The rest is paid all the same.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn rho_for_variance(&self, family: &Family, price: Rho, least: u64) -> Rho {
+        // σ² is L/2ρ, and ρ is in billionths.
+        let most = (500_000_000 * u64::from(self.cells_of_norm(family).cells())).checked_div(least);
+        most.and_then(|nano| Rho::from_nano(nano).ok()).map_or(price, |most| most.min(price))
     }
 }
 

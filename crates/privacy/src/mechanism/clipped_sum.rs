@@ -113,6 +113,8 @@ pub struct ClippedSum {
     last: AmountClass,
     /// The share of all amounts that clipping is to take, where the bound is the smallest that allows it.
     loss: Option<f64>,
+    /// The least variance of a sum, in squares of units of the measure, however small the bound is.
+    least_variance: u64,
 }
 
 /// The loss by clipping concentrates in the few cells where heavy contributors are: up to four times the overall share.
@@ -197,8 +199,15 @@ impl ClippedSum {
         let measured = Rho::from_nano(rho.nano() / parts)?;
         let classes = DiscreteGaussian::new(Variance::of_people(CellLimit::ONE, measured)?);
         let rho = Rho::from_nano(rho.nano() - measured.nano())?;
-        let own = Self { classes, rho, last: AmountClass::holding(most), loss };
+        let own = Self { classes, rho, last: AmountClass::holding(most), loss, least_variance: 0 };
         own.variance(AmountClass(EDGES.len() - 1)).map(|_| own)
+    }
+
+    /// The same with a variance of at least so many squared units of the measure. The price stays.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn with_variance_at_least(self, least_variance: u64) -> Self {
+        Self { least_variance, ..self }
     }
 
     /// The share that a typical person's cell has of a table with so many cells, if these are as unlike as by Zipf's law.
@@ -407,7 +416,13 @@ impl ClippedSum {
 
     /// σ² of each sum, in squares of 2^−16 units of the measure.
     fn variance(&self, bound: AmountClass) -> Result<Variance, OutOfRange> {
-        Variance::of_sum(bound.edge() << AMOUNT_BITS, CellLimit::ONE, self.rho)
+        let paid = Variance::of_sum(bound.edge() << AMOUNT_BITS, CellLimit::ONE, self.rho)?;
+        let least = u128::from(self.least_variance) << (2 * AMOUNT_BITS);
+        if paid.numerator() / paid.denominator() < least {
+            Variance::new(least, 1)
+        } else {
+            Ok(paid)
+        }
     }
 }
 

@@ -380,6 +380,7 @@ fn a_table_beside_pools_keeps_its_noise_at_any_budget() {
         assert!(sigma >= least, "{table}: {sigma}");
         for table in &mut plan.families[0].marginals {
             table.rho = "0.1".parse().unwrap();
+            table.sums.clear();
             table.weights.iter_mut().for_each(|weights| weights.noise_at_least = None);
         }
         assert!(plan.check_pools().is_err(), "{product}");
