@@ -16,6 +16,7 @@ use publication::Period;
 use serde::{Deserialize, Serialize};
 use vault::Vault;
 use vault::clock::Clock;
+use vault::exclusions::{KeyFolder, note_restore};
 use vault::instance::format::CURRENT;
 use vault::instance::{Instance, private_folder, set_keys_dir};
 use vault::keys::{self, Kept, life};
@@ -98,7 +99,8 @@ pub fn check(request: Request<'_>) -> Result<Checked> {
 /// Makes the data folder `into` from a backup; `reason` goes into the ledger.
 ///
 /// Guarantee: with [`Spent::ByAnchor`], no month has more budget left than when the anchor was written; with
-/// [`Spent::All`], no month up to the present has any.
+/// [`Spent::All`], no month up to the present has any. Nobody is counted until the exclusions since the backup hold,
+/// which the next load or `quorate exclusions apply` sees to.
 ///
 /// # Errors
 /// As [`check`]; `B01` when `into` is not empty; `B04` when the anchor or the clock is older than the backup; `B07` when
@@ -120,6 +122,11 @@ pub fn restore(
     let staging = into.join(STAGING);
     let backup = opened.summary.clone();
     let filled = fill(opened, &staging, &keys).and_then(|instance| {
+        // People may have objected since the backup even if nothing was charged.
+        note_restore(
+            &instance,
+            if spent == Spent::All { KeyFolder::Doubtful } else { KeyFolder::Newest },
+        )?;
         let restoration = match go_on(&instance, reason, spent == Spent::All, clock) {
             Err(cause) if cause.code() == Code::L18 => None,
             resumed => Some(resumed?),
@@ -269,9 +276,6 @@ fn fill(opened: Opened, root: &Path, keys: &Path) -> Result<Instance> {
     for month in vault.periods()? {
         // Without its stays a month can still be used.
         vault.keys(month, &[Kept::People, Kept::Rows])?;
-    }
-    if !summary.needs_upgrade {
-        vault::sensitive_list::restore(&instance)?;
     }
     Ok(instance)
 }

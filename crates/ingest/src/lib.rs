@@ -20,6 +20,8 @@ mod declare;
 mod deliveries;
 mod delta;
 mod disk_space;
+#[doc(hidden)]
+pub mod exclusions;
 mod fields;
 mod formats;
 pub mod geography;
@@ -96,6 +98,7 @@ use publication::Period;
 
 use declare::Declaration;
 use delta::Due;
+use exclusions::MonthObjections;
 use load::{Load, Setting};
 use months::Months;
 use side_files::SideFiles;
@@ -106,6 +109,7 @@ use vault::clock::Clock;
 use vault::instance::{Instance, free};
 use vault::lock::{VaultLock, WhileRead};
 use vault::manifest::PeriodRecord;
+use vault::markings::Concerned;
 use vault::{Vault, ranges};
 
 pub use corrections::{correct, rewritten_days};
@@ -241,7 +245,8 @@ fn take_in(
 ) -> Result<IngestReport> {
     let started = clock.now();
     let _lock = VaultLock::take(instance)?;
-    let vault = Vault::open(instance)?;
+    let open = if options.purpose == Purpose::Load { exclusions::open } else { exclusions::read };
+    let (vault, mut list) = open(instance)?;
     sweep(instance, vault.manifest(), WhileRead::Leave)?;
     let mappings = mappings(instance)?;
     let mut hear = |bytes_done, bytes_total| {
@@ -313,8 +318,9 @@ fn take_in(
             as_of,
             waiting: waiting.as_ref().map(|it| it.batch.clone()),
         };
-        let (manifest, book) =
-            Load::begin(setting, progress)?.run(&new, &mut side_files, &mut report)?;
+        let objections = MonthObjections::of(&mut list.entries, period);
+        let (mut manifest, book) =
+            Load::begin(setting, objections, progress)?.run(&new, &mut side_files, &mut report)?;
         if options.purpose == Purpose::Load {
             // Before the commit: a crash in between leaves row locations that the next load writes again.
             let folder = instance.quarantine_dir().join(report.name());
@@ -322,7 +328,9 @@ fn take_in(
             book.write_quarantine(&folder, &report.batch, month)?;
             // The report too, so that no loaded batch lacks one; it is written again with its duration.
             report.write(&instance.reports_dir(), &quality_page::render(&report))?;
-            batch.commit(&manifest)?;
+            list.commit(instance, &vault, batch, &mut manifest)?;
+            let markings_before = vault.manifest().exclusions.markings();
+            report.warnings.extend(Concerned::since(instance, markings_before)?.notice());
             let beside = new.iter().filter(|it| it.is_of_other_month);
             Quarantine::forget_hours(instance, &beside.map(known).collect::<Vec<_>>())?;
             report.warnings.extend(copy_for_workers(instance, period));

@@ -19,6 +19,7 @@ use crate::contract::Contracts;
 use crate::countries::Countries;
 use crate::customers::Exclusions;
 use crate::declare::Declaration;
+use crate::exclusions::MonthObjections;
 use crate::intake::{Intake, SealedSet};
 use crate::listed::Listed;
 use crate::location::Locator;
@@ -75,6 +76,8 @@ pub struct Load<'door> {
     pseudonymiser: Pseudonymiser,
     keys: TableKeys,
     objectors: Objectors,
+    /// The month's part of the list of exclusions.
+    month_objections: MonthObjections<'door>,
     listed: Listed,
     people: People<'door>,
     record: PeriodRecord,
@@ -146,6 +149,7 @@ impl<'door> Load<'door> {
     /// A fault when the vault cannot be read.
     pub fn begin(
         setting: Setting<'door>,
+        month_objections: MonthObjections<'door>,
         progress: &'door mut dyn FnMut(Progress<'_>),
     ) -> Result<Self> {
         let Setting { instance, vault, batch, declaration, contracts, purpose, as_of, waiting } =
@@ -188,6 +192,7 @@ impl<'door> Load<'door> {
             pseudonymiser: Pseudonymiser::new(&key),
             keys: keys.clone(),
             objectors: Objectors::read(vault, instance)?,
+            month_objections,
             listed: Listed::default(),
             people: People::new(batch, (period, keys, sectors), (register, excluded), loaded),
             record,
@@ -490,6 +495,7 @@ impl<'door> Load<'door> {
         };
         let (presence, visit) = (sealed(|it| &it.presence), sealed(|it| &it.visit));
         let register = self.people.seal(&mut self.record)?;
+        self.month_objections.note_objected(&register);
         self.instance.config.check_memory(register.bytes())?;
         Ok(Intake {
             ids: self.ids.clone(),

@@ -16,6 +16,7 @@ use crate::pseudonym::Pseudonymiser;
 use crate::subscriber_id::SubscriberId;
 use vault::Vault;
 use vault::batch::Batch;
+use vault::exclusions::Entries;
 use vault::instance::Instance;
 use vault::keys::{PseudonymKey, TableKeys};
 use vault::manifest::Stored;
@@ -131,6 +132,31 @@ impl Objectors {
             self.hashes.insert(at, hash);
         }
         Ok(())
+    }
+
+    /// Gives these objectors and the list of exclusions what only the other has; returns whether these gained any.
+    ///
+    /// # Errors
+    /// A fault when a key cannot be read.
+    pub fn join(&mut self, listed: &mut Entries) -> Result<bool> {
+        let names_before = self.name_count();
+        listed.objectors.extend(&self.hashes);
+        self.hashes = listed.objectors.iter().copied().collect();
+        for (month, beside) in &self.beside {
+            listed
+                .objectors_other_names
+                .entry(month.to_string())
+                .or_default()
+                .extend(&beside.names);
+        }
+        for (month, names) in &listed.objectors_other_names {
+            self.add_beside(month.parse()?, names.iter().copied())?;
+        }
+        Ok(self.name_count() > names_before)
+    }
+
+    fn name_count(&self) -> usize {
+        self.hashes.len() + self.beside.values().map(|beside| beside.names.len()).sum::<usize>()
     }
 
     /// Writes the list into a batch.

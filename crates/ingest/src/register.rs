@@ -155,12 +155,21 @@ impl Register {
         all.filter(|it| *it.1 == Status::FORETOLD).map(|it| *it.0)
     }
 
+    /// Whom each pseudonym refers to, and when.
+    pub fn entries(&self) -> impl Iterator<Item = Entry> {
+        let by_day = self.by_day.iter().flat_map(|(name, holders)| {
+            holders.iter().map(|(tenure, status)| (*name, *tenure, *status))
+        });
+        let always = self.pseudonyms.iter().zip(&self.statuses);
+        let always = always.filter(|(_, status)| **status != Status::BY_DAY);
+        always.map(|(name, status)| (*name, ALWAYS, *status)).chain(by_day)
+    }
+
     /// The pseudonyms that lead to any of `persons`.
     pub fn leading_to(&self, persons: &BTreeSet<u32>) -> Vec<u128> {
-        let by_day = self.by_day.iter().flat_map(|it| it.1.iter().map(|own| (*it.0, own.1)));
-        let all = self.pseudonyms.iter().copied().zip(self.statuses.iter().copied());
-        let own = |it: &(u128, Status)| it.1.holder().is_some_and(|it| persons.contains(&it));
-        all.chain(by_day).filter(own).map(|it| it.0).collect()
+        let is_wanted =
+            |status: Status| status.holder().is_some_and(|person| persons.contains(&person));
+        self.entries().filter(|(_, _, status)| is_wanted(*status)).map(|(name, ..)| name).collect()
     }
 
     /// How many pseudonyms lead to each of the given number of persons: 2 bytes per person.

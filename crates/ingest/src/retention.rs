@@ -85,6 +85,7 @@ pub fn purge(instance: &Instance, on: Today, mode: Mode) -> Result<Purged> {
         let is_over = |days: u16| Ok::<_, Error>(today > period.days_after(days)?);
         if is_over(instance.config.retention.people)? {
             manifest.periods.remove(&period.to_string());
+            manifest.exclusions.sites_with_gaps.remove(&period.to_string());
             purged.periods.push(period.to_string());
             continue;
         }
@@ -129,6 +130,10 @@ pub fn purge(instance: &Instance, on: Today, mode: Mode) -> Result<Purged> {
     }
     for period in &purged.periods {
         life::destroy(instance, period.parse()?, on, Early::Allowed)?;
+        let repeats = instance.repeats_dir(period);
+        if repeats.exists() {
+            fs::remove_dir_all(&repeats).map_err(|cause| io_error("remove", &repeats, &cause))?;
+        }
     }
     purged.secrets = life::forget_bounding(instance, |period| {
         let is_left = manifest.periods.contains_key(&period.to_string());

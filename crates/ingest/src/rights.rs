@@ -2,8 +2,8 @@
 //!
 //! Objecting and being erased take effect at once: every later scan drops the person, no later load
 //! brings the person in, in this period or another, and the rows go with the next purge, or at once for an
-//! erasure. The raw id is read once; what stays is a keyed hash in the list of objectors and, in each period, a pseudonym
-//! that leads to nobody. A receipt holds no identifier. Source: UK GDPR articles 15, 17, 21; governance §4.
+//! erasure. The raw id is read once; what stays is a keyed hash and, in each period, a pseudonym that leads to nobody.
+//! The list of exclusions has both before there is a receipt. A receipt holds no identifier. Source: UK GDPR articles 15, 17, 21; governance §4.
 
 use std::collections::BTreeSet;
 
@@ -12,6 +12,7 @@ use jiff::Timestamp;
 use publication::Period;
 use serde::Serialize;
 
+use crate::exclusions::{self, MonthObjections};
 use crate::objectors::Objectors;
 use crate::people::{Changes, People, Target};
 use crate::pseudonym::Pseudonymiser;
@@ -21,7 +22,9 @@ use crate::subscriber_id::{IdReader, SubscriberId};
 use vault::Vault;
 use vault::batch::{Batch, sweep};
 use vault::clock::Clock;
+use vault::exclusions::Entries;
 use vault::instance::Instance;
+use vault::keys::life::{self, KeyState};
 use vault::keys::{Kept, PseudonymKey, random_name};
 use vault::lock::{VaultLock, WhileRead};
 use vault::manifest::PeriodRecord;
@@ -76,7 +79,7 @@ pub fn leave_out(
     clock: &dyn Clock,
 ) -> Result<Vec<SubjectReceipt>> {
     let _lock = VaultLock::take(instance)?;
-    let vault = Vault::open(instance)?;
+    let (vault, mut list) = exclusions::open(instance)?;
     let (reader, ids) = read(instance, &vault, text)?;
     sweep(instance, vault.manifest(), WhileRead::Leave)?;
     let name = random_name()?;
@@ -105,13 +108,15 @@ pub fn leave_out(
         if !persons.is_empty() {
             objectors.add_beside(period, month.register.leading_to(&persons))?;
         }
+        let mut objections = MonthObjections::of(&mut list.entries, period);
+        objections.note_names_of(&persons, &month.register);
         let Month { mut record, register, excluded, .. } = month;
         let before = record.excluded.clone();
         let keys = vault.keys_to_write(instance, period, &[Kept::People])?;
         let sectors = vault::sectors::data_type(&*vault.geography()?);
         let mut people = People::new(&batch, (period, keys, sectors), (register, excluded), 0);
         people.apply(changes, &mut record)?;
-        people.seal(&mut record)?;
+        objections.note_objected(&people.seal(&mut record)?);
         record.batches.push(name.clone());
         if record.excluded != before {
             record.snapshot = random_name()?;
@@ -122,7 +127,10 @@ pub fn leave_out(
     let held: Vec<bool> = found.iter().map(|it| !it.is_empty()).collect();
     check_lines(&reader, &ids, &held)?;
     manifest.objectors = Some(objectors.write(&batch, &name)?);
-    batch.commit(&manifest)?;
+    objectors.join(&mut list.entries)?;
+    note_in_absent_months(instance, &vault, &ids, &mut list.entries)?;
+    list.entries.erasures += u64::from(request == Request::Erase);
+    list.commit(instance, &vault, batch, &mut manifest)?;
     if request == Request::Erase {
         remove_excluded(instance)?;
     }
@@ -133,6 +141,27 @@ pub fn leave_out(
         .map(|found| receipt(instance, (request, found), &at, (&periods, &unlinkable)));
     let receipts = receipts.collect::<Result<Vec<_>>>()?;
     requests::log(instance, &receipts).map(|()| receipts)
+}
+
+/// Lists objectors in the months that have a key and are not in the vault: a backup may bring such a month back.
+fn note_in_absent_months(
+    instance: &Instance,
+    vault: &Vault,
+    ids: &[SubscriberId<'_>],
+    entries: &mut Entries,
+) -> Result<()> {
+    for key in life::list(instance)? {
+        if key.state == KeyState::Destroyed || vault.manifest().periods.contains_key(&key.period) {
+            continue;
+        }
+        let period = key.period.parse()?;
+        let pseudonymiser = Pseudonymiser::new(&PseudonymKey::of(instance, period)?);
+        let mut objections = MonthObjections::of(entries, period);
+        for id in ids {
+            objections.note(pseudonymiser.subscriber(id), ALWAYS, Status::FORETOLD);
+        }
+    }
+    Ok(())
 }
 
 /// What somebody is told, whose number was `found` in some of the `periods`.

@@ -4,9 +4,14 @@
 
 use error::{Code, Error, Result};
 use reference::{Point, SensitivePlace};
+use vault::Vault;
+use vault::batch::{Batch, sweep};
 use vault::instance::Instance;
-use vault::sensitive_list::change;
+use vault::keys::random_name;
+use vault::lock::{VaultLock, WhileRead};
+use vault::sensitive::Shutter;
 
+use crate::exclusions;
 use crate::location::Locator;
 use crate::reason::Reason;
 
@@ -62,4 +67,21 @@ pub fn remove(instance: &Instance, (latitude, longitude): (f64, f64)) -> Result<
         }
         Ok(())
     })
+}
+
+/// Edits the list, and returns what changed in each month.
+fn change(
+    instance: &Instance,
+    edit: impl FnOnce(&Vault, &mut Vec<SensitivePlace>) -> Result<()>,
+) -> Result<Vec<String>> {
+    let _lock = VaultLock::take(instance)?;
+    let (vault, list) = exclusions::open(instance)?;
+    let (mut places, mut manifest) = (vault.sensitive_places()?, vault.manifest().clone());
+    edit(&vault, &mut places)?;
+    let batch = Batch::begin(&instance.vault_dir(), &random_name()?)?;
+    let shutter = Shutter::begin(&vault, &batch, vault.geography()?, places, &mut manifest)?;
+    let changes = shutter.shut_months(&mut manifest, None)?;
+    list.commit(instance, &vault, batch, &mut manifest)?;
+    sweep(instance, &manifest, WhileRead::Leave)?;
+    Ok(changes)
 }

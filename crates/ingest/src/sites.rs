@@ -1,7 +1,8 @@
 //! New versions of the lists of sites and hosts.
 //!
 //! A version takes this program's lists and rule, the web mapping's own list if it has one, and all that the operator
-//! added. Guarantee: it begins after the newest month with data, so no stored visit and no plan changes.
+//! added. Guarantee: it begins after the newest month with data, so no stored visit and no plan changes. Only
+//! a site that it marks as sensitive leaves all months at once, through the list of exclusions.
 
 use std::path::Path;
 
@@ -26,13 +27,24 @@ use crate::site_list::{self, Additions, freeze};
 /// `I34` when a list cannot be used; `I44` when web mappings name different lists; `I43` while a load runs.
 pub fn update(instance: &Instance, added: Option<&Path>) -> Result<bool> {
     let _lock = VaultLock::take(instance)?;
-    let vault = Vault::open(instance)?;
+    let (vault, exclusions) = crate::exclusions::open(instance)?;
     let mut versions = vault.list_versions();
     let mut additions = Additions::of(&vault, versions.last())?;
+    let (marked_before, newest) =
+        (&vault.manifest().exclusions.sites, vault.site_list(versions.last())?);
+    let on_newest = vault.marked_on(&newest);
+    // A restore brings back the marks of a lost version, and not that version.
+    let restored = marked_before - &on_newest;
+    if !restored.is_empty() {
+        additions.mark(&restored, &wanted_list(instance, &additions)?);
+    }
     if let Some(path) = added {
         additions.read(path, &wanted_list(instance, &additions)?)?;
     }
     let list = wanted_list(instance, &additions)?;
+    let on_list = vault.marked_on(&list);
+    let mut marked = marked_before | &(&on_list - &on_newest);
+    marked.retain(|domain| on_list.contains(domain) || list.index_of(domain).is_none());
     let batch = Batch::begin(&instance.vault_dir(), &random_name()?)?;
     let version = ListVersion {
         from: first_free_month(&vault)?,
@@ -48,7 +60,7 @@ pub fn update(instance: &Instance, added: Option<&Path>) -> Result<bool> {
             && newest.roles == version.roles
             && newest.additions == version.additions
     };
-    if versions.last().is_some_and(is_same) {
+    if versions.last().is_some_and(is_same) && marked == *marked_before {
         return Ok(false);
     }
     if versions.is_empty() && version.from.is_some() {
@@ -69,7 +81,8 @@ pub fn update(instance: &Instance, added: Option<&Path>) -> Result<bool> {
     manifest.web.versions = versions;
     manifest.web.built_in_sites = Some(SiteList::built_in().sites.len());
     manifest.web.mark_sites_for(&instance.config.country());
-    batch.commit(&manifest)?;
+    manifest.exclusions.sites = marked;
+    exclusions.commit(instance, &vault, batch, &mut manifest)?;
     sweep(instance, &manifest, WhileRead::Leave)?;
     Ok(true)
 }

@@ -18,6 +18,7 @@ pub mod grid;
 mod inference;
 mod manifest;
 mod marker;
+mod markings;
 mod method;
 mod metrics;
 mod missing;

@@ -9,6 +9,7 @@ use std::num::NonZeroU32;
 use serde::{Deserialize, Serialize};
 
 use crate::manifest::Manifest;
+use crate::markings::MARKINGS;
 use crate::range::{Allowance, WebError};
 
 const VERSION: &str = "site_list_version";
@@ -182,7 +183,7 @@ impl Manifest {
     #[must_use]
     pub fn code_lists(&self) -> BTreeMap<String, String> {
         let mut lists = self.codes_hash.clone();
-        lists.retain(|key, _| ![VERSION, DIGEST, RULE, LACKS].contains(&key.as_str()));
+        lists.retain(|key, _| ![VERSION, DIGEST, RULE, LACKS, MARKINGS].contains(&key.as_str()));
         lists
     }
 

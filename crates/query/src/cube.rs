@@ -148,7 +148,7 @@ impl Wanted<'_> {
 }
 
 /// Whether two answers are measurements of one question.
-fn asks_the_same(one: &Manifest, other: &Manifest) -> bool {
+pub fn asks_the_same(one: &Manifest, other: &Manifest) -> bool {
     let tables = |of: &Manifest| -> Vec<_> {
         let own = of.marginals.iter();
         own.map(|it| {

@@ -19,6 +19,8 @@ pub struct Planned {
     pub about: Vec<String>,
     /// Whether no group is expected to be published at its default price.
     pub is_hopeless: bool,
+    /// What a session recognises its repeats by.
+    pub identity: Option<blake3::Hash>,
     /// Its stored answer, once found; it does not change afterwards.
     pub stands: OnceLock<(Publication, Readings)>,
 }

@@ -191,6 +191,7 @@ impl<'run> Planner<'run> {
                 canonical,
                 about,
                 is_hopeless: false,
+                identity: None,
                 stands,
             });
         }

@@ -71,7 +71,7 @@ impl Priced {
 }
 
 /// Where to find the answer of a grouping set.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Reading {
     /// The marginal.
     pub table: String,

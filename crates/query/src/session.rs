@@ -1,6 +1,6 @@
 //! The query session answers decided statements for one partner.
 //!
-//! 1. It reuses stored answers unchanged.
+//! 1. It gives a repeated question its earlier figures, and reuses stored answers unchanged.
 //! 2. It checks that the remaining cost fits the reserve as a whole; otherwise it charges nothing.
 //! 3. It sends each remaining question to the release executor.
 //! 4. It hides the parts that would give a small group by subtraction.
@@ -8,10 +8,13 @@
 
 mod accuracy;
 mod format_3;
+mod markings;
 mod quote;
+mod repeats;
 mod weighted;
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::path::PathBuf;
 use std::sync::Arc;
 
 use arrow::array::RecordBatch;
@@ -24,7 +27,8 @@ use planning::plan::PrivatePlan;
 use planning::policy::questions;
 use privacy::{Budget, Strata};
 use publication::scan::Cells;
-use publication::{Period, Publication};
+use publication::{Manifest, Period, Publication};
+use vault::Vault;
 
 pub use self::quote::{Price, Quote, Remaining};
 use super::answer::Rows;
@@ -145,6 +149,11 @@ impl<'run> QuerySession<'run> {
             ..Use::default()
         };
         self.run.allow(&self.partner, &wanted)?;
+        for planned in
+            decision.questions.iter_mut().filter(|planned| !planned.asked.question.nothing)
+        {
+            planned.identity = Some(repeats::identity(&planned.priced)?);
+        }
         self.choose_accuracy(&mut decision)?;
         for planned in
             decision.questions.iter_mut().filter(|it| !self.fresh && !it.asked.question.nothing)
@@ -152,7 +161,9 @@ impl<'run> QuerySession<'run> {
             if let Some(wider) = self.wider(&planned.priced)? {
                 planned.priced = wider;
             }
+            self.repeat(planned)?;
         }
+        decision.paid_questions().try_for_each(|planned| self.check_sites(planned))?;
         Ok(decision)
     }
 
@@ -481,15 +492,31 @@ impl<'run> QuerySession<'run> {
             Some(found)
         } else {
             let answers = self.run.shared_answers(&priced.plan)?;
-            let cube = cube::find(priced, &answers, |(path, digest)| {
-                publish::read(&Machine, path, digest)
-            })?;
-            match cube {
+            match self.containing(priced, &answers)? {
                 Some(found) => Some(found),
                 None => self.surer(planned)?,
             }
         };
         Ok(found.map(|it| planned.stands.get_or_init(|| it)))
+    }
+
+    /// The first of `answers` that contains a question, among those that may answer a new one.
+    fn containing(
+        &self,
+        priced: &Priced,
+        answers: &[(Arc<Manifest>, (PathBuf, String))],
+    ) -> Result<Option<(Publication, Readings)>> {
+        if answers.is_empty() {
+            return Ok(None);
+        }
+        let vault = Vault::open(self.run.instance)?;
+        let current = answers.iter().filter(|(answer, _)| !vault.outdates(answer));
+        let current: Vec<_> =
+            current.map(|(answer, folder)| (Arc::clone(answer), folder)).collect();
+        let found =
+            cube::find(priced, &current, |(path, digest)| publish::read(&Machine, path, digest))?;
+        Ok(found
+            .filter(|(answer, readings)| !self.shows_withheld_site(&priced.plan, answer, readings)))
     }
 
     /// The plan that is still to be paid for a question; `None` if it has a stored answer.
@@ -540,6 +567,7 @@ impl<'run> QuerySession<'run> {
                     outcome.charged.unwrap_or(Budget::ZERO),
                 )
             };
+        self.note_source(planned, &publication, &readings)?;
         let manifest = &publication.manifest;
         if !paid.iter().any(|it: &Paid| it.id == manifest.id) {
             let Beside { asked, shown, mut notes, cautions, threshold } =

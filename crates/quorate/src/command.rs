@@ -12,6 +12,7 @@ pub mod decide;
 pub mod demo;
 pub mod doctor;
 pub mod event;
+pub mod exclusions;
 pub mod fit;
 pub mod freeze;
 pub mod ingest;

@@ -31,6 +31,7 @@ const GROUPS: [(&str, &[&str]); 9] = [
             "officer",
             "sensitive",
             "subject",
+            "exclusions",
             "check",
             "text",
             "lab",

@@ -73,6 +73,9 @@ enum Command {
     /// List, add and remove sensitive places, where nobody is counted.
     #[command(subcommand)]
     Sensitive(command::sensitive::Sensitive),
+    /// Show the people, places and sites that are never counted, and go on after a loss of their list.
+    #[command(subcommand)]
+    Exclusions(command::exclusions::Exclusions),
     /// List the sites and apps that are counted, add some, or take a newer list.
     #[command(subcommand)]
     Sites(command::sites::Sites),
@@ -244,6 +247,7 @@ fn main() -> ExitCode {
         Command::Mapping(mapping) => mapping.run(&folder, &output),
         Command::Vault(vault) => vault.run(&folder, &output),
         Command::Sensitive(sensitive) => sensitive.run(&folder, &output),
+        Command::Exclusions(exclusions) => exclusions.run(&folder, &output),
         Command::Sites(sites) => sites.run(&folder, &output),
         Command::Zones(zones) => zones.run(&folder, &output),
         Command::Quarantine(quarantine) => match quarantine.run(&folder, &output) {

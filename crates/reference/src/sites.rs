@@ -10,7 +10,7 @@ pub mod roles;
 mod site;
 mod taxonomy;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
 use crate::pack;
@@ -45,6 +45,9 @@ pub struct SiteList {
     numbers: BTreeMap<u32, BTreeMap<String, u32>>,
     /// The IAB codes that the list states, by category.
     iab_codes: BTreeMap<String, String>,
+    /// The domains that became sensitive after the list was frozen. They keep their numbers and their place in code
+    /// lists, so that plans keep their digests, but no count reads their rows.
+    withheld: BTreeSet<String>,
 }
 
 static BUILT_IN: LazyLock<SiteList> = LazyLock::new(|| SiteList::built_in_for("GB"));
@@ -92,8 +95,8 @@ impl SiteList {
         categories.sort();
         categories.dedup();
         let index = (0..).zip(&sites).map(|(at, site)| (site.domain.clone(), at)).collect();
-        let (brands, numbers, iab_codes) = Default::default();
-        Self { sites, categories, index, brands, changes: Vec::new(), numbers, iab_codes }
+        let (brands, numbers, iab_codes, withheld) = Default::default();
+        Self { sites, categories, index, brands, changes: Vec::new(), numbers, iab_codes, withheld }
     }
 
     /// States the first brand of the site at a position.
@@ -252,6 +255,28 @@ impl SiteList {
     pub fn category_index(&self, number: u32) -> u16 {
         let at = self.site(number).and_then(|it| self.categories.binary_search(&it.category).ok());
         at.and_then(|it| u16::try_from(it).ok()).unwrap_or(u16::MAX)
+    }
+
+    /// The same list, of which the sites with these domains are not counted.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn withholding(self, withheld: BTreeSet<String>) -> Self {
+        Self { withheld, ..self }
+    }
+
+    /// The domains that are not counted, although the list has them as open.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn withheld(&self) -> &BTreeSet<String> {
+        &self.withheld
+    }
+
+    /// Their numbers, with those of their changes of brand.
+    #[doc(hidden)]
+    pub fn withheld_numbers(&self) -> impl Iterator<Item = u32> {
+        (0..).take(self.number_count()).filter(|number| {
+            self.site(*number).is_some_and(|site| self.withheld.contains(&site.domain))
+        })
     }
 
     /// Digest of the list, in hexadecimal.

@@ -191,6 +191,13 @@ impl Instance {
         self.root.join("answers")
     }
 
+    /// Where each question about a month got its figures, so that a repeat gets the same.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn repeats_dir(&self, month: &str) -> PathBuf {
+        self.root.join("repeats").join(month)
+    }
+
     /// The directory that holds the published folders of a product, or of questions.
     #[must_use]
     pub fn published_dir(&self, subject: &Subject) -> PathBuf {

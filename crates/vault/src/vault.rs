@@ -30,6 +30,8 @@ mod consent;
 mod copy;
 mod doubts;
 mod encrypted;
+#[doc(hidden)]
+pub mod exclusions;
 pub mod facts;
 pub mod guests;
 mod holdings;
@@ -40,6 +42,8 @@ pub mod homes;
 pub mod list_history;
 pub mod lock;
 pub mod manifest;
+#[doc(hidden)]
+pub mod markings;
 pub mod masts;
 pub mod names;
 pub mod outages;
@@ -52,8 +56,6 @@ pub mod scratch;
 pub mod sectors;
 #[doc(hidden)]
 pub mod sensitive;
-#[doc(hidden)]
-pub mod sensitive_list;
 pub mod shelf;
 mod site_lists;
 pub mod stay;
@@ -93,6 +95,8 @@ pub struct Vault {
     folder: PathBuf,
     keys: PathBuf,
     manifest: Manifest,
+    /// The first line of the list of exclusions.
+    list: Option<exclusions::Header>,
     zone: TimeZone,
     country: String,
 }
@@ -243,13 +247,15 @@ impl Vault {
     /// `F10` when the manifest is damaged; a fault when it cannot be read.
     pub fn open(instance: &Instance) -> Result<Self> {
         let folder = instance.vault_dir();
+        // A change writes the list last, so reading it first never shows one that is ahead of the manifest.
+        let list = exclusions::Header::read(instance);
         let (mut manifest, country) = (Manifest::read(&folder)?, instance.config.country());
         // No plan names its sites yet. The first load freezes them.
         if manifest.periods.is_empty() && manifest.sites.is_none() {
             manifest.web.mark_sites_for(&country);
         }
         let keys = instance.config.keys_dir.clone();
-        Ok(Self { folder, keys, manifest, zone: instance.zone(), country })
+        Ok(Self { folder, keys, manifest, list, zone: instance.zone(), country })
     }
 
     /// The periods that hold anything, ascending.
@@ -310,7 +316,7 @@ impl Vault {
             },
             excluded,
             persons: record.persons,
-            sites: self.sites_of(period)?,
+            sites: self.with_markings(period, self.sites_of(period)?),
             geography,
             zones: self.own_zones()?.into_iter().map(|it| it.zone).collect(),
             holidays: record.holidays.iter().filter_map(|it| it.parse().ok()).collect(),
@@ -396,6 +402,12 @@ impl Vault {
         let path = self.present(stored)?;
         whole::check(&path, stored)?;
         Ok(path)
+    }
+
+    /// Where a file is, in `batch` or else in the vault.
+    fn staged(&self, batch: &batch::Batch, stored: &Stored) -> Result<PathBuf> {
+        let staged = batch.path(&stored.file)?;
+        if staged.is_file() { Ok(staged) } else { self.whole(stored) }
     }
 
     /// Verifies every file of the vault: this reads all of them.

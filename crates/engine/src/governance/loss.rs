@@ -1,23 +1,27 @@
-//! Recovery after a loss: resuming from a restored copy of the ledger, and giving up a release whose folder is gone.
+//! Recovery after a loss: resuming from a restored copy of the ledger, going on without the list of exclusions, and
+//! giving up a release whose folder is gone.
 //!
-//! Both are entries of the ledger with the operator's reason; neither gives back anything that was paid.
+//! All are entries of the ledger with a reason; none gives back anything that was paid.
 
 use std::sync::Arc;
 
+use access::Officer;
 use error::Code;
 use ledger::disk::Machine;
 use ledger::{Ledger, Record, Restoration, Restored, State};
 use publication::Period;
 
 use super::approval::superseded_by;
+use super::officers::{approval, sign};
 use super::reason::checked;
 use crate::publish::finish;
 use crate::run::Run;
 use error::{Error, Result};
 use vault::books::{ledger_error, minute, read_ledger};
 use vault::clock::Clock;
+use vault::exclusions::{self, KeyFolder, note_restore};
 use vault::instance::Instance;
-use vault::keys::{checkpoint_signer, give_up_checkpoint};
+use vault::keys::{checkpoint_signer, give_up_checkpoint, random_name};
 
 /// Resumes from a restored copy of the ledger: what was charged since it was made stays charged, and what was withdrawn stays so.
 ///
@@ -43,9 +47,25 @@ pub fn go_on(
         Record::Restoration(it) => Some(it.clone()),
         _ => None,
     });
+    note_restore(instance, if count_all { KeyFolder::Doubtful } else { KeyFolder::Newest })?;
     super::withdrawn::repeat(instance, &mut opened, &at)?;
     super::approval::remove_withdrawn(instance, opened.history())?;
     told.ok_or_else(|| Error::fault(Code::F03, "the restoration was not recorded"))
+}
+
+impl Run<'_> {
+    /// Records an officer's decision that people are counted again, although the list of exclusions was lost.
+    ///
+    /// # Errors
+    /// `I86` when nothing waits for that; `I80` for an invalid reason; `A08` for an officer who is not appointed.
+    #[doc(hidden)]
+    pub fn confirm_exclusions(&self, officer: &Officer, reason: &str) -> Result<()> {
+        // Not the list's digest: that depends on who objected, and the ledger is public.
+        let hash = blake3::hash(random_name()?.as_bytes()).to_hex().to_string();
+        let step = approval(("list of exclusions".to_owned(), hash), officer, checked(reason)?);
+        let mut ledger = self.open_ledger()?;
+        exclusions::confirm(self.instance, || sign(&mut ledger, step, officer, &self.now()))
+    }
 }
 
 /// Records that the folder of a published release, or answer, is lost for good: the same may be asked again, for a new

@@ -54,6 +54,7 @@ pub fn compare_all(
 ) -> Result<Vec<Comparison>> {
     let _reading = Reading::begin(instance)?;
     let vault = Vault::open(instance)?;
+    vault.check_exclusions()?;
     let (snapshot, secret) = (vault.snapshot(period)?, BoundingSecret::of(instance, period)?);
     let plans = products.iter().map(|it| policy.plan(it, &snapshot, None));
     let plans = plans.collect::<Result<Vec<_>>>()?;

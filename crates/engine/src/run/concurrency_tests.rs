@@ -43,6 +43,7 @@ fn release(root: &Path, plan: PrivatePlan, reserve: Budget, seed: u64) -> Result
         outages: None,
         lists_hidden: true,
         web: None,
+        markings: 0,
         calibrated: super::calibration::Calibrated::Before(None),
         synthetic: false,
         records: String::new(),

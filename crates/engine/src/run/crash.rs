@@ -141,6 +141,7 @@ impl<'codes> World<'codes> {
             outages: None,
             lists_hidden: true,
             web: None,
+            markings: 0,
             calibrated: super::calibration::Calibrated::Before(None),
             synthetic: false,
             records: String::new(),

@@ -75,6 +75,8 @@ pub(super) struct Executor<'executor> {
     pub lists_hidden: bool,
     /// How visits were found, if the plan counts any.
     pub web: Option<publication::WebMethod>,
+    /// How often the sensitive places or sites were changed.
+    pub markings: u32,
     /// Whether the people were simulated.
     pub synthetic: bool,
     /// The version of the customer records.
@@ -183,6 +185,7 @@ impl Executor<'_> {
         let draft = draft.named(&id)?;
         let mut manifest = publish::manifest(&released, &id, self.code_hash, &now)?;
         self.web.as_ref().inspect(|method| method.record_in(&mut manifest));
+        manifest.record_markings(self.markings);
         let (sheet, grid) = self.tabulate(&released, growth, repeats, &mut manifest);
         let path = folder.join(&id);
         let (publication, unweighted) = if let Some(page) = page {

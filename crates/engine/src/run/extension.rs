@@ -19,6 +19,7 @@ use error::Result;
 use planning::plan::{Family, Marginal, PrivatePlan};
 use vault::Vault;
 use vault::instance::Instance;
+use vault::markings::names_withheld_site;
 
 /// What remains to be done for a question.
 #[derive(Clone, Debug)]
@@ -66,7 +67,11 @@ pub(super) fn due(
         None => top_up::plan(plan, same.filter(|it| is_current(&it.0)), index)?,
     };
     let Some(further) = further else { return Ok(Due::Plan(plan.clone().into())) };
-    if masts_have_changed(plan, instance)? {
+    let basis = further.extends.as_ref().map(|answer| &answer.manifest.id);
+    let basis = basis.or(further.tops_up.as_ref().map(|top_up| &top_up.answer));
+    if let Some((_, folder)) = answers.iter().find(|(answer, _)| Some(&answer.id) == basis)
+        && exclusions_have_changed(plan, &read(folder)?, instance)?
+    {
         return Ok(Due::Plan(plan.clone().into()));
     }
     // One whose count stopped stays unanswered.
@@ -74,12 +79,23 @@ pub(super) fn due(
     Ok(stopped.map_or_else(|| Due::Plan(further.into()), |it| Due::Nothing(it.into())))
 }
 
-/// Whether an earlier answer may have counted people at a sensitive place that was listed since, or the reverse.
-fn masts_have_changed(plan: &PrivatePlan, instance: &Instance) -> Result<bool> {
+/// Whether an earlier answer may have counted people at a place or site that is sensitive now, or the reverse.
+fn exclusions_have_changed(
+    plan: &PrivatePlan,
+    answer: &Publication,
+    instance: &Instance,
+) -> Result<bool> {
+    let vault = Vault::open(instance)?;
+    let sites = vault.with_markings(plan.period, vault.sites_of(plan.period)?);
+    if vault.outdates(&answer.manifest)
+        || names_withheld_site(&sites, &answer.sheet, &answer.sheet.rows)
+    {
+        return Ok(true);
+    }
+    // New cells or maps can shut a mast without a marking.
     if !plan.passes().iter().any(|it| it.view.is_of_stays() || it.view.is_of_presence()) {
         return Ok(false);
     }
-    let vault = Vault::open(instance)?;
     let (masts, sealed) =
         (vault.month_masts(plan.period)?, vault.record(plan.period).presence.days);
     Ok(sealed.keys().filter_map(|it| it.parse().ok()).any(|day| masts.has_changed_since(day)))

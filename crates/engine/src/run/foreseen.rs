@@ -13,7 +13,7 @@ use planning::policy::ProductPolicy;
 use vault::Vault;
 
 impl Run<'_> {
-    /// The first refusal that awaits each product of the policy, and that of evidence.
+    /// The first refusal that awaits each product of the policy, and those of evidence and exclusions.
     ///
     /// # Errors
     /// A fault when the vault, the ledger or a release cannot be read.
@@ -29,7 +29,8 @@ impl Run<'_> {
             self.check_next(&history, &vault, own)
                 .and_then(|()| self.check_loaded(&history, &vault, own))
         });
-        let all = each.chain([self.check_evidence()]).filter_map(Result::err);
+        let all =
+            each.chain([self.check_evidence(), vault.check_exclusions()]).filter_map(Result::err);
         all.map(|it| if it.kind() == Kind::Fault { Err(it) } else { Ok(it) }).collect()
     }
 

@@ -68,6 +68,7 @@ impl Run<'_> {
                 .iter()
                 .any(|pass| pass.view.is_of_web())
                 .then(|| vault.web_method(plan.period, &snapshot.sites)),
+            markings: vault.manifest().exclusions.markings(),
             synthetic: self.instance.config.synthetic,
             records: snapshot.homes.clone(),
             clock: self.clock,
@@ -75,6 +76,7 @@ impl Run<'_> {
             approval: self.policy.approval,
             reason: asked.reason,
             rules: &|history: &History| {
+                vault.check_exclusions()?;
                 self.check_evidence()?;
                 rules::due(self, history)
             },

@@ -53,6 +53,7 @@ impl Run<'_> {
         let snapshot = vault.snapshot(period)?;
         let plan = self.planned(&history, &snapshot, (product, false))?;
         check_series(self.instance, &history, &plan)?;
+        vault.check_exclusions()?;
         self.check_evidence()?;
         rules::due(self, &history)?;
         let hash = PlanHash(plan.hash()?).to_string();

@@ -64,6 +64,7 @@ fn release(
         outages: None,
         lists_hidden: true,
         web: None,
+        markings: 0,
         calibrated: super::calibration::Calibrated::Before(None),
         synthetic: true,
         records: String::new(),

@@ -8,6 +8,7 @@ use serde::Serialize;
 use super::{DayState, Journal, Release, ReleaseState, Status};
 use crate::run::{Inbox, Life, Run, priced};
 use error::Result;
+use vault::exclusions::ListState;
 use vault::manifest::Further;
 use vault::{Vault, spans};
 
@@ -64,6 +65,10 @@ pub(super) fn of(
     (run, vault, journal): (&Run<'_>, &Vault, &Journal),
 ) -> Result<Vec<Waiting>> {
     let mut all = Vec::new();
+    if let Some(obstacle) = vault.list_state().obstacle() {
+        let who = if vault.list_state() == ListState::Lost { Who::Officer } else { Who::Engineer };
+        all.push(who.has(obstacle.cause, obstacle.remedy));
+    }
     for it in &status.refused {
         all.push(Who::Engineer.has(
             format!("{} was refused ({})", it.folder, it.code),

@@ -72,6 +72,8 @@ impl<'door> Load<'door> {
                 let status = if is_known { Status::OUT } else { Status::FORETOLD };
                 changes.targets.push((id, ALWAYS, Target::Known(status)));
             }
+            let persons = changes.excluded.iter().copied().collect();
+            self.month_objections.note_names_of(&persons, &self.people.register);
             self.record.objected += u64::try_from(first.len()).unwrap_or_default();
             self.people.apply(changes, &mut self.record)?;
         }
@@ -85,6 +87,11 @@ impl<'door> Load<'door> {
             }
         }
         self.listed.settle();
+        if self.record.persons == 0 {
+            // The month may have had objections before a restore took it away.
+            let earlier = self.month_objections.lacking_in(&self.people.register, &[]);
+            self.people.apply(earlier, &mut self.record)?;
+        }
         Ok(())
     }
 

@@ -39,6 +39,7 @@ impl Load<'_> {
         let version = versions.get(number - 1);
         let sites =
             if number < versions.len() { self.vault.site_list(version)? } else { newest.clone() };
+        let sites = self.close_withheld(sites);
         let roles = match version {
             Some(version) => {
                 version.roles.as_ref().map(|stored| self.vault.list_text(stored)).transpose()?
@@ -46,12 +47,24 @@ impl Load<'_> {
             None => Some(roles::BUILT_IN.to_owned()),
         };
         let additions = Additions::of(self.vault, version)?;
+        let newest_additions = Additions::of(self.vault, versions.last())?;
         let (mut hosts, mut notes) = (BTreeMap::new(), Vec::new());
         for (name, mapping) in mappings {
             if mapping.sites.as_ref().is_some_and(|it| it.matching == Match::Exact) {
                 continue;
             }
             let mut own = Hosts::listed(&sites, roles.as_deref(), mapping.visits.built_in_hosts);
+            // A marked site, or a host of one, may lie under an open site of the month's list.
+            let marked = &self.manifest.exclusions.sites;
+            let of_marked =
+                newest_additions.hosts.iter().filter(|(_, site)| marked.contains(*site));
+            for host in
+                of_marked.map(|(host, _)| host).chain(marked).chain(&self.manifest.web.marked_sites)
+            {
+                if sites.index_of(host).is_none() {
+                    own.set(host, Err(Reason::SensitiveSite));
+                }
+            }
             for (host, site) in &additions.hosts {
                 if let Some(position) = sites.index_of(site) {
                     own.set(host, Ok(position));
@@ -68,6 +81,19 @@ impl Load<'_> {
         }
         self.book.note(notes);
         Ok((sites, hosts))
+    }
+
+    /// The month's list as this load applies it: sites that have become sensitive since it was frozen are so in it.
+    fn close_withheld(&mut self, frozen: SiteList) -> SiteList {
+        let mut list = self.vault.with_markings(self.period, frozen);
+        let withheld = list.withheld().clone();
+        for site in &mut list.sites {
+            site.sensitive |= withheld.contains(&site.domain);
+        }
+        if !withheld.is_empty() {
+            self.manifest.exclusions.sites_with_gaps.insert(self.period.to_string(), withheld);
+        }
+        list
     }
 
     /// The newest list, which the mappings must agree with. It is staged if it is the first, or if it gains brands.

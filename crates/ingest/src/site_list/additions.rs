@@ -62,6 +62,15 @@ impl Additions {
         }
     }
 
+    /// Makes those of `domains` sensitive that `list` has.
+    pub fn mark(&mut self, domains: &BTreeSet<String>, list: &SiteList) {
+        for site in list.sites.iter().filter(|site| domains.contains(&site.domain)) {
+            let (name, category) = (site.label.clone(), site.category.clone());
+            let listed = AddedSite { name, brand: None, category, sensitive: true };
+            self.sites.entry(site.domain.clone()).or_insert(listed).sensitive = true;
+        }
+    }
+
     /// Adds the lines of a table `site,name,brand,category,sensitive,hosts` for `list`. A listed site keeps what its line
     /// leaves empty.
     ///

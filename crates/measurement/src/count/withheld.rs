@@ -1,11 +1,12 @@
-//! Withholds stored rows that are too coarse to tell a shut mast from its neighbours. Proof: tally.md.
+//! Withholds stored visits to sites that have become sensitive, and stored rows that are too coarse to tell a shut mast
+//! from its neighbours. Proof: tally.md.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::path::PathBuf;
 
 use arrow::array::RecordBatch;
-use arrow::datatypes::UInt16Type;
+use arrow::datatypes::{UInt16Type, UInt32Type};
 use error::Result;
 use jiff::civil::Date;
 use planning::plan::PrivatePlan;
@@ -52,7 +53,7 @@ pub fn withheld_districts(
     by_day
 }
 
-/// The districts of a table of presence, or the sectors of one of earlier homes, that are not counted.
+/// The districts of a table of presence, the sites of one of visits, or the sectors of one of earlier homes, that are not counted.
 #[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WithheldPlaces(BTreeSet<u16>);
 
@@ -67,12 +68,16 @@ pub fn of_plan(plan: &PrivatePlan, snapshot: &Snapshot) -> Result<WithheldTables
     if plan.view == View::Migration {
         return of_earlier_homes(snapshot);
     }
+    let sites = snapshot.sites.withheld_numbers().filter_map(|number| number.try_into().ok());
+    let sites = WithheldPlaces(sites.collect());
+    let of_visits = snapshot.visit.iter().map(|(_, path)| (path.clone(), sites.clone()));
     let masts =
         MonthMasts::read(snapshot.stays.masts.as_deref().filter(|_| plan.view.is_of_presence()))?;
     let mut by_day = withheld_districts(plan, snapshot, &masts);
     let tables = snapshot.presence.iter();
     Ok(tables
         .filter_map(|(day, path)| Some((path.clone(), WithheldPlaces(by_day.remove(day)?))))
+        .chain(of_visits)
         .collect())
 }
 
@@ -117,13 +122,26 @@ impl WithheldPlaces {
             }
             return Ok(());
         }
-        let (districts, mut start) = (column::<UInt16Type>(batch, "district")?, rows.start);
-        for counted in districts[rows].split(|it| places.contains(it)) {
-            if !counted.is_empty() {
-                kind.pack((batch, start..start + counted.len()), first, out)?;
-            }
-            start += counted.len() + 1;
+        // Every row is looked up, and a table is quicker than the set.
+        let mut is_withheld = vec![false; places.last().map_or(0, |last| usize::from(*last) + 1)];
+        for place in places {
+            is_withheld[usize::from(*place)] = true;
         }
-        Ok(())
+        let is_withheld = |place: usize| is_withheld.get(place) == Some(&true);
+        let mut start = rows.start;
+        let pack_run = |length: usize| {
+            let run = start..start + length;
+            start = run.end + 1;
+            if run.is_empty() { Ok(()) } else { kind.pack((batch, run), first, out) }
+        };
+        if matches!(kind, RowKind::Visit | RowKind::Detailed { is_of_web: true, .. }) {
+            let sites = &column::<UInt32Type>(batch, "site")?[rows];
+            let runs = sites.split(|site| usize::try_from(*site).is_ok_and(is_withheld));
+            runs.map(<[u32]>::len).try_for_each(pack_run)
+        } else {
+            let districts = &column::<UInt16Type>(batch, "district")?[rows];
+            let runs = districts.split(|district| is_withheld(usize::from(*district)));
+            runs.map(<[u16]>::len).try_for_each(pack_run)
+        }
     }
 }

@@ -14,7 +14,7 @@ use error::Code;
 use pages::report::thousands;
 use planning::plan::PrivatePlan;
 use privacy::Rho;
-use publication::{Manifest, Period, View};
+use publication::{Manifest, Period, Publication, View};
 use vault::Vault;
 
 use super::QuerySession;
@@ -24,7 +24,7 @@ use crate::forecast::{Forecast, PublicFigures, Sources, half_width, noise};
 use crate::hidden::beside;
 use crate::planned::Planned;
 use crate::planner::Decision;
-use crate::price::Reading;
+use crate::price::{Reading, Readings};
 use crate::question::Output;
 use crate::released::NewestTable;
 
@@ -82,8 +82,17 @@ impl QuerySession<'_> {
             // The census has nobody of an unknown age, home or gender, and so says nothing of them.
             planned.is_hopeless =
                 is_too_small && forecast.largest() >= 1.0 && !figures.is_lower_bound;
-            if !self.fresh && self.due(planned)?.is_some() {
-                take_release(planned, &figures.tables, threshold)?;
+            if !self.fresh
+                && self.due(planned)?.is_some()
+                && let Some((release, readings)) = release_with(
+                    planned,
+                    &figures.tables,
+                    threshold,
+                    &Vault::open(self.run.instance)?,
+                )?
+                && !self.shows_withheld_site(&planned.priced.plan, &release, &readings)
+            {
+                planned.stands.get_or_init(|| (release, readings));
             }
         }
         Ok(())
@@ -187,14 +196,19 @@ impl QuerySession<'_> {
     }
 }
 
-/// Answers a count of people from a release that has the same groups and days, and shows about as much as a measurement
+/// A release that answers a count of people: it has the same groups, days and exclusions, and shows about as much as a measurement
 /// with this threshold would.
-fn take_release(planned: &Planned, tables: &[NewestTable], threshold: i64) -> Result<()> {
+fn release_with(
+    planned: &Planned,
+    tables: &[NewestTable],
+    threshold: i64,
+    vault: &Vault,
+) -> Result<Option<(Publication, Readings)>> {
     let (plan, readings) = (&planned.priced.plan, &planned.priced.readings);
     let ([(family, own)], Some((set, reading))) =
         (&plan.marginals().collect::<Vec<_>>()[..], readings.first_key_value())
     else {
-        return Ok(());
+        return Ok(None);
     };
     let by = BTreeSet::from_iter(PrivatePlan::dimensions(family, own));
     // Other products count rows in ways of their own, and a part beside its total must be of the same people.
@@ -206,19 +220,20 @@ fn take_release(planned: &Planned, tables: &[NewestTable], threshold: i64) -> Re
     let mut left_out =
         tables.iter().flat_map(|it| &it.manifest().quality).filter_map(|it| it.outside);
     if !is_plain || left_out.any(|it| it.value > LEFT_OUT_MAX) {
-        return Ok(());
+        return Ok(None);
     }
     let is_same = |table: &&NewestTable| {
         let manifest = table.manifest();
         table.view == plan.view
             && manifest.period == plan.period.to_string()
             && publication::about(&manifest.snapshot) == plan.snapshot
+            && !vault.outdates(manifest)
             && manifest.coverage == plan.codes.coverage()
             && table.by.iter().copied().collect::<BTreeSet<_>>() == by
             && table.record.threshold.try_into().is_ok_and(|it: i64| it <= 2 * threshold)
     };
     let Some(table) = tables.iter().filter(is_same).min_by_key(|it| it.record.threshold) else {
-        return Ok(());
+        return Ok(None);
     };
     let mut only = reading.only.clone();
     // The plan's lists are confined to its conditions.
@@ -227,12 +242,10 @@ fn take_release(planned: &Planned, tables: &[NewestTable], threshold: i64) -> Re
             .or_insert_with(|| plan.codes.list(dimension).labels().iter().cloned().collect());
     }
     let readings = [(set.clone(), Reading { table: table.record.name.clone(), only })].into();
-    if let Some(release) = table.publication()?
-        && beside((&release.manifest, &release.sheet), &readings, None).shown > 0
-    {
-        planned.stands.get_or_init(|| (release, readings));
-    }
-    Ok(())
+    let shows_some = |release: &Publication| {
+        beside((&release.manifest, &release.sheet), &readings, None).shown > 0
+    };
+    Ok(table.publication()?.filter(shows_some).map(|release| (release, readings)))
 }
 
 /// How often the price of a plan was halved for an answer, if that has a default price.

@@ -7,7 +7,6 @@ use ledger::disk::Machine;
 use publication::{Manifest, MarginalRecord, Publication};
 
 use super::QuerySession;
-use crate::cube;
 use crate::error::Result;
 use crate::planned::Planned;
 use crate::price::{Lifted, Readings};
@@ -41,6 +40,6 @@ impl QuerySession<'_> {
                 return Ok(Some((read(folder)?, readings)));
             }
         }
-        cube::find(&planned.priced, &answers, read)
+        self.containing(&planned.priced, &answers)
     }
 }

@@ -190,7 +190,8 @@ pub fn with_run<T>(
     })
 }
 
-fn note(accounts: &Accounts, happened: Happened, officer: &Officer, what: &str) -> Result<()> {
+/// Writes an officer's decision into the trail.
+pub fn note(accounts: &Accounts, happened: Happened, officer: &Officer, what: &str) -> Result<()> {
     let name = Some(officer.name().as_str());
     accounts.trail().note(happened, name, None, Some(what)).map_err(of_access)
 }

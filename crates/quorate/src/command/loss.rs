@@ -38,17 +38,20 @@ pub struct Lost {
 impl Resume {
     pub fn run(self, instance: &Instance, output: &Output) -> Result<()> {
         let restoration = go_on(instance, &self.reason, self.count_all, &SystemClock)?;
-        vault::sensitive_list::restore(instance)?;
+        let exclusions = super::exclusions::apply(instance)?;
         output.result(&restoration, || {
-            format!("the ledger continues from this copy\n{}{REPEAT}", still_spent(&restoration))
+            format!(
+                "the ledger continues from this copy\n{}{REPEAT}\n{exclusions}",
+                still_spent(&restoration)
+            )
         })
     }
 }
 
 /// What a restored copy cannot know.
-pub const REPEAT: &str = "accounts, agreements, objections and freezes are those of the copy. Before anybody asks a question, repeat \
-                          every later one: disable users, revoke tokens, record or load objections, and freeze. Check that \
-                          `quorate sensitive list` and the withdrawals are complete: later ones are known only from the key folder";
+pub const REPEAT: &str = "accounts, agreements and freezes are those of the copy. Before anybody asks a question, repeat every \
+                          later change: disable users, revoke tokens, narrow agreements, and freeze. If the key folder was lost, \
+                          repeat the withdrawals too";
 
 /// What a restoration counts as spent, a line each.
 pub fn still_spent(restoration: &Restoration) -> String {

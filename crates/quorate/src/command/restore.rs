@@ -8,6 +8,7 @@ use clap::{ArgGroup, Args};
 use error::Result;
 use publication::Period;
 use vault::clock::SystemClock;
+use vault::instance::Instance;
 
 use crate::command::backup::listed;
 use crate::command::loss::{REPEAT, still_spent};
@@ -56,7 +57,12 @@ impl Restore {
         };
         let spent = if self.anchor_is_newest { Spent::ByAnchor } else { Spent::All };
         let restored = backup::restore(request, folder, (spent, reason), &SystemClock)?;
-        output.result(&restored, || text(&restored))
+        let last_line = if restored.backup.needs_upgrade {
+            "the folder has the format of an earlier version: run `quorate upgrade`".to_owned()
+        } else {
+            super::exclusions::apply(&Instance::open(&restored.folder)?)?
+        };
+        output.result(&restored, || format!("{}\n{last_line}", text(&restored)))
     }
 }
 
@@ -81,9 +87,6 @@ fn text(restored: &Restored) -> String {
         .map_or_else(|| "nothing was charged after the backup\n".to_owned(), still_spent);
     for error in missing {
         let _ = writeln!(text, "{error}");
-    }
-    if backup.needs_upgrade {
-        text += "the folder has the format of an earlier version: run `quorate upgrade`\n";
     }
     text + REPEAT
 }

@@ -7,6 +7,7 @@ use error::Result;
 use serde_json::json;
 use vault::Vault;
 use vault::instance::Instance;
+use vault::markings::Concerned;
 use vault::sensitive::describe;
 
 use crate::output::Output;
@@ -36,6 +37,7 @@ pub enum Sensitive {
 impl Sensitive {
     pub fn run(self, folder: &Path, output: &Output) -> Result<()> {
         let instance = Instance::open(folder)?;
+        let markings_before = Vault::open(&instance)?.manifest().exclusions.markings();
         let (done, months) = match self {
             Self::List => return list(&Vault::open(&instance)?, output),
             Self::Add { centre, radius } => {
@@ -46,8 +48,9 @@ impl Sensitive {
                 ingest::sensitive::remove(&instance, centre)?,
             ),
         };
-        output.result(&json!({ "months": months }), || {
-            [&[done.to_owned()], &months[..]].concat().join("\n")
+        let concerned = Concerned::since(&instance, markings_before)?;
+        output.result(&json!({ "months": months, "concerned": concerned }), || {
+            [&[done.to_owned()], &months[..], concerned.notice().as_slice()].concat().join("\n")
         })
     }
 }

@@ -10,6 +10,7 @@ use serde_json::json;
 use vault::Vault;
 use vault::instance::Instance;
 use vault::manifest::ListVersion;
+use vault::markings::Concerned;
 
 use crate::command::thousands;
 use crate::output::Output;
@@ -21,7 +22,7 @@ pub enum Sites {
     List,
     /// Print the newest list as CSV.
     Export,
-    /// Add sites and hosts from the next month on. This includes an update.
+    /// Add sites and hosts from the next month on, or mark sites as sensitive at once. This includes an update.
     Add {
         /// A table with the columns site, name, brand, category, sensitive and hosts.
         file: PathBuf,
@@ -42,6 +43,7 @@ struct VersionSummary {
 impl Sites {
     pub fn run(self, folder: &Path, output: &Output) -> Result<()> {
         let instance = Instance::open(folder)?;
+        let markings_before = Vault::open(&instance)?.manifest().exclusions.markings();
         let changed = match &self {
             Self::List | Self::Export => None,
             Self::Add { file } => Some(ingest::sites::update(&instance, Some(file))?),
@@ -56,10 +58,11 @@ impl Sites {
         let versions =
             (0..stored.len().max(1)).map(|at| VersionSummary::of(&vault, at + 1, stored.get(at)));
         let versions = versions.collect::<Result<Vec<_>>>()?;
-        output.result(&json!({ "changed": changed, "versions": versions }), || {
+        let concerned = Concerned::since(&instance, markings_before)?;
+        output.result(&json!({ "changed": changed, "versions": versions, "concerned": concerned }), || {
             let done = changed.map(|is_new| {
                 if is_new {
-                    "the list is updated; months with data keep theirs"
+                    "the list is updated; months with data keep theirs, without the sites that are sensitive now"
                 } else {
                     "the list is up to date"
                 }
@@ -67,6 +70,7 @@ impl Sites {
             });
             done.into_iter()
                 .chain(versions.iter().map(VersionSummary::line))
+.chain(concerned.notice())
                 .collect::<Vec<_>>()
                 .join("\n")
         })

@@ -22,6 +22,10 @@ impl Upgrade {
     pub fn run(self, folder: &Path, output: &Output) -> Result<()> {
         let instance = Instance::open_older(folder)?;
         let done = if self.plan { upgrade::plan(&instance)? } else { upgrade::run(&instance)? };
+        if !self.plan {
+            // Also when the format is current: an upgrade may have been killed just before this.
+            Output::note(&super::exclusions::apply(&instance)?);
+        }
         let upgrade::Upgrade { from, to, steps } = &done;
         output.result(&done, || {
             if from == to {

@@ -35,12 +35,18 @@ impl Instance {
     /// A fault when it cannot be written.
     #[doc(hidden)]
     pub fn write_beside_anchor<T: Serialize>(&self, name: &str, list: &[T]) -> Result<()> {
+        let json = serde_json::to_vec(list).map_err(|cause| Error::fault_from(Code::F20, cause))?;
+        self.replace_beside_anchor(name, &[&json])
+    }
+
+    /// The same of a file that consists of these parts.
+    pub(crate) fn replace_beside_anchor(&self, name: &str, parts: &[&[u8]]) -> Result<()> {
         let folder = self.keys_dir()?;
         let (path, draft) = (folder.join(name), folder.join(format!(".{name}")));
         let write = || {
             let mut file =
                 File::options().write(true).create(true).truncate(true).mode(0o600).open(&draft)?;
-            file.write_all(&serde_json::to_vec(list)?)?;
+            parts.iter().try_for_each(|part| file.write_all(part))?;
             file.sync_all()?;
             fs::rename(&draft, &path)?;
             File::open(path.with_file_name(""))?.sync_all()

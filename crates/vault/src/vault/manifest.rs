@@ -3,6 +3,8 @@
 //! It is replaced atomically: written to a temporary file, made durable, renamed, and the folder made durable. A crash
 //! at any line leaves the old manifest or the new one.
 
+mod applied;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs::{self, File};
 use std::io::{ErrorKind, Write};
@@ -16,6 +18,9 @@ use reference::SiteList;
 use serde::{Deserialize, Serialize};
 
 use super::list_history::ListHistory;
+#[doc(hidden)]
+pub use applied::AppliedExclusions;
+pub(crate) use applied::Edition;
 use error::{Error, Result, io_error};
 
 /// The layout that this version reads and writes.
@@ -57,6 +62,10 @@ pub struct Manifest {
     #[doc(hidden)]
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub lists: BTreeMap<String, ListHistory>,
+    /// What holds here of the list of exclusions.
+    #[doc(hidden)]
+    #[serde(default, skip_serializing_if = "AppliedExclusions::is_unused")]
+    pub exclusions: AppliedExclusions,
     /// Public facts that the operator brought.
     #[serde(default)]
     pub reference: Reference,
@@ -516,6 +525,7 @@ impl Manifest {
             objectors: None,
             sensitive: None,
             lists: BTreeMap::new(),
+            exclusions: AppliedExclusions::default(),
             reference: Reference::default(),
             periods: BTreeMap::new(),
         }

@@ -221,8 +221,7 @@ impl<'vault> Shutter<'vault> {
 
     /// Where a file is, in this batch or else in the vault.
     fn path(&self, stored: &Stored) -> Result<PathBuf> {
-        let staged = self.batch.path(&stored.file)?;
-        if staged.is_file() { Ok(staged) } else { self.vault.whole(stored) }
+        self.vault.staged(self.batch, stored)
     }
 }
 

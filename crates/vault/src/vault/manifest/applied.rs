@@ -1,0 +1,47 @@
+//! What a vault has taken from the list of exclusions in the key folder (`exclusions.rs`).
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde::{Deserialize, Serialize};
+
+/// One state of the list of exclusions. The default is that of a list which was never written to.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Edition {
+    /// Grows with each change.
+    pub number: u64,
+    /// BLAKE3 of the list's entries, in hexadecimal.
+    pub digest: String,
+}
+
+/// The exclusions that hold in a vault, beside those in its tables of people and its list of places.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct AppliedExclusions {
+    /// The edition of the list whose entries all hold here.
+    pub(crate) edition: Edition,
+    /// The edition that it was made from, which the key folder has until the new one is written.
+    pub(crate) replaces: Edition,
+    /// The domains that the operator has marked as sensitive, whichever list of sites a month has.
+    pub sites: BTreeSet<String>,
+    /// By month, the marked sites whose records a load has dropped. Their audiences would be too low, so they stay out
+    /// of that month even if the mark is lifted.
+    pub sites_with_gaps: BTreeMap<String, BTreeSet<String>>,
+    /// The number of the last marking that changed the sensitive places (`markings.rs`).
+    pub(crate) places_marked: u32,
+    /// The same of the sensitive sites.
+    pub(crate) sites_marked: u32,
+}
+
+impl AppliedExclusions {
+    /// How many markings there were.
+    #[must_use]
+    pub fn markings(&self) -> u32 {
+        self.places_marked.max(self.sites_marked)
+    }
+
+    pub(super) fn is_unused(&self) -> bool {
+        *self == Self::default()
+    }
+}

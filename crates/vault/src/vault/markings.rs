@@ -1,0 +1,212 @@
+//! What a change of the sensitive places or sites, a *marking*, means for stored rows and for earlier figures.
+//!
+//! Markings are numbered, and each release and answer records how many there were when it was counted. One that is older
+//! than a marking stays as it was published, but answers no new question. Proof: exclusions.md.
+
+use std::collections::BTreeSet;
+
+use error::Result;
+use ledger::State;
+use publication::dimension::Dimension;
+use publication::{Period, Row, Sheet, View};
+use reference::{SiteList, domains_of, revealing_sites};
+use serde::Serialize;
+
+use super::Vault;
+use super::home_source::HomeSource;
+use super::manifest::Manifest;
+use crate::books::read_ledger;
+use crate::instance::Instance;
+
+/// A sentence names up to so many releases.
+const NAMED_MAX: usize = 40;
+
+impl Manifest {
+    /// Gives the next number to a change of the places or sites since `before`.
+    pub(super) fn number_markings_since(&mut self, before: &Self) {
+        // Nothing was counted before the first load.
+        if before.periods.is_empty() {
+            return;
+        }
+        let next = before.exclusions.markings() + 1;
+        if self.sensitive != before.sensitive {
+            self.exclusions.places_marked = next;
+        }
+        if self.exclusions.sites != before.exclusions.sites {
+            self.exclusions.sites_marked = next;
+        }
+    }
+}
+
+impl Vault {
+    /// Tells whether a domain is sensitive by this program's own rule, in the operator's country.
+    fn built_in_rule(&self) -> impl Fn(&str) -> bool {
+        let (packed, revealing) =
+            (SiteList::as_packed(), revealing_sites(&self.country).collect::<BTreeSet<_>>());
+        move |domain| {
+            let site = packed.site_of(domain).and_then(|position| packed.site(position));
+            site.is_some_and(|site| site.sensitive || revealing.contains(site.domain.as_str()))
+        }
+    }
+
+    /// The domains that are sensitive on a list, and not by that rule.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn marked_on(&self, list: &SiteList) -> BTreeSet<String> {
+        let is_built_in_sensitive = self.built_in_rule();
+        let marked =
+            list.sites.iter().filter(|site| site.sensitive && !is_built_in_sensitive(&site.domain));
+        marked.map(|site| site.domain.clone()).collect()
+    }
+
+    /// A month's list, with the sites withheld that have become sensitive since it was frozen.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_markings(&self, period: Period, list: SiteList) -> SiteList {
+        let applied = &self.manifest.exclusions;
+        let is_built_in_sensitive = self.built_in_rule();
+        let with_gaps = applied.sites_with_gaps.get(&period.to_string());
+        let is_withheld = |domain: &str| {
+            // A listed parent is a site of its own; one that the month does not list stands for all below it.
+            let covers = |name: &str| name == domain || list.index_of(name).is_none();
+            domains_of(domain).any(|name| applied.sites.contains(name) && covers(name))
+                || with_gaps.is_some_and(|sites| sites.contains(domain))
+                || is_built_in_sensitive(domain)
+        };
+        let withheld =
+            list.sites.iter().filter(|site| !site.sensitive && is_withheld(&site.domain));
+        let withheld = withheld.map(|site| site.domain.clone()).collect();
+        list.withholding(withheld)
+    }
+
+    /// Whether a release or an answer was counted before a marking that can change its figures.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn outdates(&self, counted: &publication::Manifest) -> bool {
+        self.outdates_since(counted, 0)
+    }
+
+    /// The same, of the markings after the first `known` ones.
+    fn outdates_since(&self, counted: &publication::Manifest, known: u32) -> bool {
+        let (applied, known) = (&self.manifest.exclusions, known.max(counted.markings()));
+        if known >= applied.markings() {
+            return false;
+        }
+        let (mut reads_events, mut reads_web) =
+            match publication::about(&counted.snapshot).split(' ').next() {
+                Some("people") => (false, false),
+                Some("web") => (false, true),
+                Some("presence" | "activity" | "stays") => (true, false),
+                _ => (true, true),
+            };
+        for cohort in counted.question.iter().flat_map(|asked| &asked.selection.cohorts) {
+            reads_events |= !matches!(cohort.view, View::Subscriber | View::Visit);
+            reads_web |= cohort.view.is_of_web();
+        }
+        let month = self.manifest.periods.get(&counted.period);
+        reads_events |= month.is_some_and(|month| HomeSource::of(month) != HomeSource::Addresses);
+        reads_events && applied.places_marked > known || reads_web && applied.sites_marked > known
+    }
+}
+
+/// Whether any of these rows has a figure under the name of a withheld site, or of its brand.
+///
+/// A newer program's own rule is no marking, since that would end the free reuse of all earlier web figures.
+pub fn names_withheld_site<'sheet>(
+    sites: &SiteList,
+    sheet: &Sheet,
+    rows: impl IntoIterator<Item = &'sheet Row>,
+) -> bool {
+    let brands: BTreeSet<&str> =
+        sites.withheld_numbers().filter_map(|number| sites.brand_of(number)).collect();
+    let mut published = rows.into_iter().filter(|row| row.people.is_some());
+    published.any(|row| {
+        sheet.keys.iter().zip(&row.labels).any(|(key, label)| match key {
+            Dimension::Site => sites.withheld().contains(label.as_str()),
+            Dimension::Brand => brands.contains(label.as_str()),
+            _ => false,
+        })
+    })
+}
+
+/// What was counted before a marking that can change its figures, and is not withdrawn.
+#[derive(Debug, Default, Serialize)]
+#[non_exhaustive]
+pub struct Concerned {
+    /// The ids of releases, published or held.
+    pub releases: Vec<String>,
+    /// The ids of stored answers.
+    pub answers: Vec<String>,
+}
+
+impl Concerned {
+    /// What the markings after the first `known` ones concern.
+    ///
+    /// # Errors
+    /// A fault when the vault or the ledger cannot be read.
+    pub fn since(instance: &Instance, known: u32) -> Result<Self> {
+        let (vault, mut concerned) = (Vault::open(instance)?, Self::default());
+        if vault.manifest.exclusions.markings() <= known {
+            return Ok(concerned);
+        }
+        for charged in read_ledger(instance)?.charged() {
+            let (folder, entry) = match &charged.state {
+                State::Published(entry) => (instance.published_dir(&charged.charge.subject), entry),
+                State::Held(entry) => (instance.held_dir(), entry),
+                State::Abandoned => continue,
+            };
+            let id = &entry.release;
+            let manifest =
+                publication::Manifest::read(&|path| std::fs::read(path), &folder.join(id), None);
+            // Recipients may have a copy of one that cannot be read here.
+            if manifest.ok().is_none_or(|manifest| vault.outdates_since(&manifest, known)) {
+                let is_answer = id.starts_with(ledger::Subject::Question.name());
+                if is_answer { &mut concerned.answers } else { &mut concerned.releases }
+                    .push(id.clone());
+            }
+        }
+        Ok(concerned)
+    }
+
+    /// What the operator is told; nothing if none is concerned.
+    #[must_use]
+    pub fn notice(&self) -> Option<String> {
+        let newest_first = self.releases.iter().rev().chain(self.answers.iter().rev());
+        let mut named: Vec<String> = newest_first.take(NAMED_MAX).cloned().collect();
+        let more = self.releases.len() + self.answers.len() - named.len();
+        named.extend(
+            (more > 0).then(|| format!("and {more} more (`quorate exclusions show --json`)")),
+        );
+        (!named.is_empty()).then(|| {
+            format!(
+                "these were counted before the sensitive places or sites changed, and answer no new question: {}. \
+                 Partners can read them until an officer runs `quorate release withdraw ID`",
+                named.join(", ")
+            )
+        })
+    }
+}
+
+/// From format 7, which did not record when a place or site became sensitive: where stored rows may be at one, all
+/// earlier figures count as older than that. The caller holds the vault's lock.
+///
+/// # Errors
+/// A fault when the vault cannot be read or written.
+pub fn number_earlier_markings(instance: &Instance) -> Result<()> {
+    let vault = Vault::open(instance)?;
+    let mut manifest = vault.manifest.clone();
+    let applied = &mut manifest.exclusions;
+    applied.sites = vault.marked_on(&vault.site_list(vault.list_versions().last())?);
+    for period in vault.periods()? {
+        let (masts, sites) = (vault.month_masts(period)?, vault.sites_of(period)?.sites);
+        let mut days =
+            vault.record(period).presence.days.into_keys().filter_map(|day| day.parse().ok());
+        if days.any(|day| !masts.withheld_districts(day).is_empty()) {
+            applied.places_marked = 1;
+        }
+        if sites.iter().any(|site| !site.sensitive && applied.sites.contains(&site.domain)) {
+            applied.sites_marked = 1;
+        }
+    }
+    if manifest == vault.manifest { Ok(()) } else { manifest.replace(&vault.folder) }
+}
