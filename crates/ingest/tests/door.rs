@@ -40,6 +40,7 @@ mod door {
     mod quarantine;
     mod reasons;
     mod replaced;
+    mod restored;
     mod retention;
     mod rights;
     mod sealing;

@@ -35,6 +35,8 @@ mod logs;
 mod mirror;
 #[path = "postgresql/open_transactions.rs"]
 mod open_transactions;
+#[path = "postgresql/promises.rs"]
+mod promises;
 #[path = "postgresql/statements.rs"]
 mod statements;
 #[path = "postgresql/withdrawal.rs"]

@@ -122,6 +122,14 @@ fn a_backup_under_load_gives_the_same_answers_on_another_machine_and_no_budget_b
     }
     assert_eq!(state(), before);
     assert_eq!(world.spent(), spent, "stored answers are free");
+    // The list of exclusions went with the machine.
+    assert!(world.refused(&["query", ON_THE_WEB], 3, "P14").contains("exclusions confirm"));
+    let confirm = ["exclusions", "confirm", "--by", "olga", "--reason", "recorded again"];
+    let add = ["user", "add", "olga", "--role", "officer", "--password-stdin"];
+    let ends_well =
+        [add, confirm, confirm].map(|words| world.with_input(PASSPHRASE, &words).status.success());
+    assert_eq!(ends_well, [true, true, false]);
+    world.data(&["ledger", "verify"]);
     world.rows(ON_THE_WEB);
     assert_ne!(world.spent(), spent, "the lost answer is paid for again");
 
