@@ -14,6 +14,7 @@ use crate::key::FIRST_DAY;
 use crate::reason::Reason;
 use crate::register::{ALWAYS, Tenure};
 use error::{Error, Result};
+use vault::manifest::TableRecord;
 
 const QUARTER_MS: i64 = 15 * 60 * 1_000;
 
@@ -23,6 +24,31 @@ pub const FIRST_PHONES: i32 = 3_652;
 
 /// A set of days by their numbers, bit by bit.
 pub type DaySet = u64;
+
+/// The days of a tenure.
+#[must_use]
+pub fn days_of((first, last): Tenure) -> DaySet {
+    DaySet::MAX.unbounded_shl(first.into()) & DaySet::MAX >> (63 - last.min(63))
+}
+
+/// The days of a month of which `is_in` is true.
+pub fn days_where(period: Period, is_in: impl Fn(Date) -> bool) -> DaySet {
+    let chosen = period.days().zip(FIRST_DAY..).filter(|(date, _)| is_in(*date));
+    chosen.fold(0, |days, (_, number)| days | 1 << number)
+}
+
+/// The sealed days of a month's table.
+#[must_use]
+pub fn sealed_days(period: Period, table: &TableRecord) -> DaySet {
+    days_where(period, |date| table.days.contains_key(&date.to_string()))
+}
+
+/// The runs of consecutive days in a set, ascending; one that includes the highest number has no end.
+pub fn runs(days: DaySet) -> impl Iterator<Item = Tenure> {
+    let members = |set: DaySet| (0..64_u8).filter(move |day| set >> day & 1 == 1);
+    let lasts = members(days & !(days >> 1)).map(|day| if day == 63 { ALWAYS.1 } else { day });
+    members(days & !(days << 1)).zip(lasts)
+}
 
 /// Where an instant falls.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

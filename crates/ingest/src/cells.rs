@@ -1,7 +1,7 @@
 //! Reads a topology file into deployments: where each cell was on which days, and in which postcode district.
 //!
 //! The vault keeps them per period in `vault/<period>/cells-<n>.csv`, so later batches need not include the topology.
-//! A later file overrides an earlier one cell by cell. A deployment keeps its number for the period.
+//! A later file overrides an earlier one cell by cell, and has the whole month of each ([`timeline`]). A deployment keeps its number for the period.
 //! This module holds no personal data.
 
 use std::cmp::Ordering;
@@ -12,11 +12,11 @@ use std::path::Path;
 
 use error::{Code, Error, Result, io_error};
 use hashbrown::HashMap;
-use reference::{Geography, MAST_M, MastSites, Point, RadioCell};
+use reference::{Geography, MAST_M, MastSites, Network, Point, RadioCell};
 use serde::{Deserialize, Serialize};
 use smallvec::SmallVec;
 
-use crate::calendar::{Calendar, DaySet};
+use crate::calendar::{Calendar, DaySet, days_of};
 use crate::fields::cells;
 use crate::key::FIRST_DAY;
 use crate::location::Locator;
@@ -25,8 +25,13 @@ use crate::register::ALWAYS;
 use crate::rows::{Chunk, text_of, value_of, without_nought};
 use crate::stand_ins::StandIn;
 use crate::tally::Tally;
-use vault::manifest::{Stored, damaged};
+use vault::Vault;
+use vault::manifest::{PeriodRecord, Stored, damaged};
 use vault::topology::StoredCell;
+
+mod timeline;
+
+pub use timeline::{CellChanges, MOVED_M};
 
 /// 1 January 2100, in days since 1970: whatever ends later has no end.
 const NO_END: i32 = 47_482;
@@ -56,8 +61,7 @@ impl Deployment {
 
     /// Its days.
     fn days(&self) -> DaySet {
-        let days = self.first_day..=self.last_day.min(63);
-        days.fold(0, |set, day| set | 1 << day)
+        days_of((self.first_day, self.last_day))
     }
 }
 
@@ -115,11 +119,21 @@ struct Nowhere {
 }
 
 impl Cells {
+    /// Those that the vault has for a month.
+    ///
+    /// # Errors
+    /// `F10` when a file is damaged.
+    pub fn stored(vault: &Vault, record: &PeriodRecord) -> Result<Self> {
+        let mut cells = Self::default();
+        record.cells.iter().try_for_each(|file| cells.read(&vault.present(file)?))?;
+        Ok(cells)
+    }
+
     /// Reads stored cells; what it holds overrules what is here.
     ///
     /// # Errors
     /// `F10` when the file is damaged.
-    pub fn read(&mut self, path: &Path) -> Result<()> {
+    fn read(&mut self, path: &Path) -> Result<()> {
         let broken = |_| damaged(path, "the cells cannot be read");
         let mut reader = csv::Reader::from_path(path).map_err(broken)?;
         let kept = reader.deserialize().collect::<std::result::Result<Vec<StoredCell>, _>>();
@@ -165,6 +179,28 @@ impl Cells {
             |it: &Deployment| (it.days() >> FIRST_DAY != 0).then(|| sites.add(it.lat, it.lon));
         let masts = self.deployments.iter().map(mast).collect();
         (sites, masts)
+    }
+
+    /// The network of these masts. One whose cells a correction has taken away keeps its number and a tile, since stored
+    /// stays may name it, but takes no ground from the others.
+    #[must_use]
+    pub fn network(&self, locator: &Locator<'_>) -> Network {
+        let all = locator.network(&self.mast_sites().0);
+        let standing: Vec<u32> = self.by_mast().into_keys().collect();
+        if standing.len() == all.masts().len() {
+            return all;
+        }
+        let (mut sites, mut masts) = (MastSites::default(), all.masts().to_vec());
+        for mast in standing.iter().filter_map(|number| all.mast(*number)) {
+            sites.add(mast.lat, mast.lon);
+        }
+        let index = |number: &u32| usize::try_from(*number).unwrap_or_default();
+        for (number, mast) in standing.iter().zip(locator.network(&sites).masts()) {
+            masts[index(number)].near =
+                mast.near.iter().map(|near| standing[index(near)]).collect();
+            masts[index(number)].shares.clone_from(&mast.shares);
+        }
+        Network::new(masts)
     }
 
     /// The names of the cells at each mast, by its number.
@@ -264,9 +300,6 @@ const POINTS: usize = 20;
 
 /// 30 cells at one point are more than a mast has, where they are a tenth of all.
 const AT_ONE_POINT: usize = 30;
-
-/// 500 m: more than a new survey of a mast changes.
-const MOVED_M: f64 = 500.0;
 
 /// Cells that a batch brings.
 pub struct NewCells<'door> {
@@ -397,32 +430,6 @@ impl<'door> NewCells<'door> {
             ));
         }
         doubts
-    }
-
-    /// A warning if cells are elsewhere than `known` has them on the same days.
-    #[must_use]
-    pub fn moved(&self, known: &Cells) -> Option<String> {
-        let has_moved = |(cell, listed): &(&String, &Vec<Listed>)| {
-            let numbers =
-                known.by_cell.get(cell.as_bytes()).into_iter().flat_map(|it| it.0.clone());
-            let mut before =
-                numbers.filter_map(|it| known.deployments.get(usize::try_from(it).ok()?));
-            before.any(|before| {
-                let mut now = listed.iter().map(|it| it.deployment);
-                now.any(|now| {
-                    now.days() & before.days() != 0
-                        && now.point().distance_m(before.point()) > MOVED_M
-                })
-            })
-        };
-        let (moved, all) = (self.listed.iter().filter(has_moved).count(), self.listed.len());
-        (moved > 0).then(|| {
-            format!(
-                "cells: {moved} of {all} are over {MOVED_M} m from where an earlier topology has them on the same \
-                 days. Days that are loaded keep the old locations; if those were wrong, load the days again with \
-                 --replace"
-            )
-        })
     }
 
     /// Writes the cells and lets them overrule `known`.

@@ -3,7 +3,7 @@
 //! (1) Contracts of one SIM on the same days are merged. (2) Machines, business SIMs and ended contracts are excluded.
 //! (3) The SIMs of an account that its holder uses are one person, with the attributes of the first phone. Accounts that
 //! share a SIM are merged. (4) Another user of the account is a person if a birth year is known. (5) A person who
-//! objected, is under 18 or has no known age is excluded with all SIMs. (6) Rows are refused if an account has more SIMs
+//! objected, is under 18 or has no known age is excluded with all SIMs; only the first two lose stored rows. (6) Rows are refused if an account has more SIMs
 //! than one person can have, across all loads, or holders with different birth years. Merging them would give one person
 //! everybody's movements, and separating them might count one person twice.
 //! Only the record decides this; people's movements never do.
@@ -15,7 +15,7 @@ use std::sync::LazyLock;
 use publication::Period;
 use publication::dimension::Dimension;
 use reference::{AgeBand, Gender};
-use roaring::RoaringTreemap;
+use roaring::{RoaringBitmap, RoaringTreemap};
 
 use crate::calendar::{Calendar, FIRST_PHONES};
 use crate::fields::{FlagField, TextField, customers};
@@ -23,11 +23,11 @@ use crate::holders::Holders;
 use crate::key::FIRST_DAY;
 use crate::mapping::Mapping;
 use crate::objectors::Objectors;
-use crate::people::{Changes, Target};
+use crate::people::{Changes, Excluded, Target};
 use crate::postcodes::Postcodes;
 use crate::pseudonym::{Mark, Pseudonymiser, mark_of_account, mark_of_user};
 use crate::reason::Reason;
-use crate::register::{ALWAYS, Register, Status, Tenure};
+use crate::register::{ALWAYS, Holding, Register, Status, Tenure, overlap};
 use crate::rows::{Chunk, flag_of, text_of, value_of};
 use crate::schema::Class;
 use crate::spill::SpillPartitions;
@@ -92,6 +92,10 @@ pub struct Limits {
     pub names: Vec<u16>,
     /// The marks of these persons.
     pub holders: Holders,
+    /// Those of them whose own account has a phone or tablet in this list.
+    pub with_account: RoaringBitmap,
+    /// Whether a newer list is loaded.
+    pub is_overtaken: bool,
 }
 
 /// Reads the customer record of one period.
@@ -102,6 +106,8 @@ pub struct Customers<'door> {
     pub pseudonymiser: &'door Pseudonymiser,
     /// Who is known already.
     pub register: &'door Register,
+    /// Who of them is not counted.
+    pub excluded: &'door Excluded,
     /// Sectors of postcodes.
     pub postcodes: &'door Postcodes,
     /// Who objected for good.
@@ -157,6 +163,34 @@ impl Customers<'_> {
             }
         }
         Ok(refused.into_iter().flat_map(|row| self.objecting(chunk, row, mapping)).collect())
+    }
+
+    /// The pseudonyms that newly object in a row of a list that is not loaded.
+    ///
+    /// The list's accounts may be wrong, so a number that leads to a person stands for that person alone.
+    pub fn new_objection(&self, chunk: &Chunk, row: usize, mapping: &Mapping) -> Vec<u128> {
+        let mut names = self.objecting(chunk, row, mapping);
+        if !names.is_empty()
+            && let Ok(sim) = self.sim(chunk, row, mapping)
+        {
+            let known = self.register.find(sim.subscriber);
+            if self.is_out(&sim) {
+                names.clear();
+            } else if sim.tenure.1 < FIRST_DAY {
+                // In this month the number is somebody else's.
+                names.retain(|name| sim.opt_out && *name != sim.subscriber);
+            } else if known.iter().any(|(_, status)| status.holder().is_some()) {
+                names.retain(|name| *name == sim.subscriber);
+            }
+        }
+        names
+    }
+
+    /// Whether an objection is already applied to every day of a SIM's contract.
+    fn is_out(&self, sim: &Sim) -> bool {
+        let mut known = self.register.find(sim.subscriber);
+        known.retain(|&(tenure, _)| overlap(tenure, sim.tenure));
+        !known.is_empty() && known.iter().all(|(_, status)| *status == Status::OUT)
     }
 
     /// The number of a row whose user objects, there or on a list, and the account if the user holds it: an objection counts whatever
@@ -243,7 +277,8 @@ impl Customers<'_> {
             tenure,
             // A missing value counts against loading: it may hide one more person, or an objection.
             holder,
-            opt_out: objected || flag(customers::OPT_OUT).unwrap_or(true),
+            opt_out: objected || flag(customers::OPT_OUT) == Some(true),
+            is_unanswered: flag(customers::OPT_OUT).is_none(),
             consent: flag(customers::CONSENT_VAS).unwrap_or(false),
             doubt,
             mark,
@@ -254,6 +289,9 @@ impl Customers<'_> {
     pub fn fold(&self, mut sims: Vec<Sim>, limits: &Limits) -> People {
         sims.sort_unstable_by_key(|it| (it.account, it.row));
         let mut folding = Folding { customers: self, limits, people: People::default() };
+        if limits.is_overtaken {
+            sims = sims.iter().filter_map(|sim| folding.beyond_newer_list(sim)).collect();
+        }
         for account in sims.chunk_by(|left, right| left.account == right.account) {
             folding.account(account);
         }
@@ -266,7 +304,7 @@ impl Customers<'_> {
         let birth_year = u32::from(sim.birth_year);
         match AgeBand::from_birth_year(birth_year, year) {
             Some(band) => Ok(band),
-            None if birth_year > 0 && birth_year + 18 >= year => Err("under_18"),
+            None if birth_year > 0 && birth_year + 18 >= year => Err(UNDER_18),
             None => Err("unknown_age"),
         }
     }
@@ -275,9 +313,21 @@ impl Customers<'_> {
 /// The exclusion reason for a person who objected.
 const OBJECTED: &str = "opt_out";
 
-/// The exclusion reason for a person who existed earlier in the period and then did not: earlier rows would be somebody
-/// else's.
-const GONE: &str = "excluded_before";
+/// The exclusion reason for a child.
+const UNDER_18: &str = "under_18";
+
+/// What an exclusion does to a person who is already loaded.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Severity {
+    /// The rows are deleted, and the person stays out.
+    Objection,
+    /// The rows are deleted.
+    Child,
+    /// The rows are still stored, and not counted until a list removes the doubt.
+    Doubt,
+    /// The person loses this number, and may be counted with others.
+    NumberOnly,
+}
 
 struct Folding<'door> {
     customers: &'door Customers<'door>,
@@ -290,10 +340,13 @@ impl Folding<'_> {
         let (mut holder, mut beside) = (Vec::<&Sim>::new(), Vec::new());
         // A person who objects with any number, even that of a machine, is excluded with all numbers.
         let mut has_objected = sims.iter().any(|it| it.holder && it.opt_out);
+        let has_phone = sims.iter().any(|it| it.holder && it.exclusion().is_none());
         for sim in sims {
             match sim.exclusion() {
                 Some(why) => {
-                    let status = self.exclude(&[sim.subscriber], &[sim], why);
+                    let is_spare = sim.role == Role::Ended || sim.holder && has_phone;
+                    let severity = if is_spare { Severity::NumberOnly } else { Severity::Doubt };
+                    let status = self.exclude(&[sim.subscriber], &[sim], why, severity);
                     has_objected |= sim.holder && status.objected();
                     if sim.holder && status == Status::EXCLUDED {
                         beside.push((sim.subscriber, sim.tenure));
@@ -302,11 +355,11 @@ impl Folding<'_> {
                 None if sim.holder => holder.push(sim),
                 None if sim.doubt != Doubt::None => self.refuse(&[], &[sim], 1),
                 None if sim.account == sim.subscriber => {
-                    self.person(&[sim.subscriber], &[sim], &[]);
+                    self.person(&[sim.subscriber], &[sim], &[], sim.is_unanswered);
                 }
                 None => {
                     let name = self.customers.pseudonymiser.user(sim.subscriber, sim.account);
-                    self.person(&[name], &[sim], &[]);
+                    self.person(&[name], &[sim], &[], sim.is_unanswered);
                 }
             }
         }
@@ -327,9 +380,14 @@ impl Folding<'_> {
             return self.refuse(&names, &holder, count);
         }
         if has_objected {
-            self.exclude(&names, &holder, OBJECTED);
+            self.exclude(&names, &holder, OBJECTED, Severity::Objection);
         } else {
-            self.person(&names, &holder, &beside);
+            self.person(
+                &names,
+                &holder,
+                &beside,
+                sims.iter().any(|it| it.holder && it.is_unanswered),
+            );
         }
     }
 
@@ -340,22 +398,28 @@ impl Folding<'_> {
         let own: Vec<Status> =
             apart(names, sims).flat_map(|it| register.find(it)).map(|it| it.1).collect();
         let mut persons: Vec<u32> = own.iter().filter_map(|it| it.ordinal()).collect();
+        persons.extend(apart(names, sims).flat_map(|it| register.last_holders(it)));
         persons.sort_unstable();
         persons.dedup();
         let of_person = |it: &u32| self.limits.names.get(usize::try_from(*it).ok()?).copied();
         let names: usize = persons.iter().filter_map(of_person).map(usize::from).sum();
         // The account that leads to a person does not count as one of the person's SIMs.
         let led = names.saturating_sub(own.iter().filter(|it| it.ordinal().is_some()).count());
-        let before = led + own.iter().filter_map(|it| it.crowd()).max().unwrap_or_default();
+        // A crowd is remembered while new numbers keep coming; a list of known ones may be its correction.
+        let is_growing = || sims.iter().any(|it| register.find(it.subscriber).is_empty());
+        let crowd = own.iter().filter_map(|it| it.crowd()).max().filter(|_| is_growing());
+        let before = led.max(crowd.unwrap_or_default());
         if before == 0 || before + sims.len() <= self.limits.sims_max {
             return before + sims.len();
         }
-        let again = sims.iter().filter(|it| !register.find(it.subscriber).is_empty()).count();
+        let was_counted = |(_, status): &Holding| crowd.is_some() || status.ordinal().is_some();
+        let again =
+            sims.iter().filter(|it| register.find(it.subscriber).iter().any(was_counted)).count();
         sims.len() + before.saturating_sub(again)
     }
 
     /// Refuses the rows of SIMs that cannot belong to one person; objections among them still apply. The person
-    /// previously taken for their holder is removed.
+    /// previously taken for their holder is suspended.
     fn refuse(&mut self, names: &[u128], sims: &[&Sim], count: usize) {
         let has = |doubt: Doubt| sims.iter().any(|it| it.doubt == doubt);
         let why = if has(Doubt::Round) {
@@ -366,50 +430,56 @@ impl Folding<'_> {
             Reason::SeveralHolders
         };
         let known = self.known(names, sims);
-        self.people.changes.excluded.extend(known.iter().filter_map(|it| it.ordinal()));
-        let crowded = Target::Known(Status::crowded(count));
-        self.people.changes.targets.extend(apart(names, sims).map(|it| (it, ALWAYS, crowded)));
+        self.people.changes.verdicts.suspended.extend(known.iter().filter_map(|it| it.ordinal()));
+        let crowded = Status::crowded(count);
+        // An account that objected stays out.
+        let register = self.customers.register;
+        let accounts = apart(names, sims)
+            .filter(|name| register.find(*name).iter().all(|it| !it.1.objected()));
+        self.people.changes.targets.extend(accounts.map(|it| (it, ALWAYS, Target::Known(crowded))));
         for sim in sims {
             let known = self.known(&[], &[sim]);
             if sim.opt_out || known.iter().any(|it| it.objected()) {
-                self.exclude(&[sim.subscriber], &[sim], OBJECTED);
-            } else if known.contains(&Status::GONE) {
-                self.exclude(&[sim.subscriber], &[sim], GONE);
+                self.exclude(&[sim.subscriber], &[sim], OBJECTED, Severity::Objection);
             } else {
                 let rows = self.people.refused.entry(why).or_default();
                 rows.insert(u64::from(sim.row));
-                self.people.changes.targets.push((sim.subscriber, sim.tenure, crowded));
+                self.point(sim, self.as_loaded(sim).unwrap_or(crowded));
             }
         }
     }
 
     /// Resolves one person, named by one or more pseudonyms, with one or more SIMs; `beside` are numbers of the same
-    /// person that were left out.
-    fn person(&mut self, names: &[u128], sims: &[&Sim], beside: &[(u128, Tenure)]) {
+    /// person that were left out. `is_unanswered` if one of their rows does not say whether the person objects.
+    fn person(
+        &mut self,
+        names: &[u128],
+        sims: &[&Sim],
+        beside: &[(u128, Tenure)],
+        is_unanswered: bool,
+    ) {
         let known = self.known(names, sims);
         let objected = sims.iter().any(|it| it.opt_out) || known.iter().any(|it| it.objected());
         let phone = sims.iter().find(|it| it.role == Role::Phone).or(sims.first());
         let (Some(phone), Some(name)) = (phone, names.first()) else { return };
         let age_band = match self.customers.age_band(phone) {
-            _ if objected => Err(OBJECTED),
-            _ if known.contains(&Status::GONE) => Err(GONE),
-            band => band.map(AgeBand::index),
+            _ if objected => Err((OBJECTED, Severity::Objection)),
+            Err(UNDER_18) => Err((UNDER_18, Severity::Child)),
+            _ if is_unanswered => Err((OBJECTED, Severity::Doubt)),
+            band => band.map(AgeBand::index).map_err(|why| (why, Severity::Doubt)),
         };
         let age_band = match age_band {
             Ok(band) => band,
-            Err(why) => {
-                self.exclude(names, sims, why);
+            Err((why, severity)) => {
+                self.exclude(names, sims, why, severity);
                 return;
             }
         };
-        let mut ordinals: Vec<u32> = known.iter().filter_map(|it| it.ordinal()).collect();
-        ordinals.sort_unstable();
-        ordinals.dedup();
+        let (before, ordinals) = self.loaded_as(names, sims, &known);
         // An unknown account has a number that somebody else had, and no date says since when.
         let register = self.customers.register;
         let is_moved = phone.account != phone.subscriber
             && apart(names, sims).all(|it| register.find(it).is_empty());
-        let before = ordinals.first().copied();
         let mark =
             if sims.iter().all(|it| it.mark == phone.mark) { phone.mark } else { Mark::MIXED };
         match before {
@@ -418,11 +488,17 @@ impl Folding<'_> {
                 let unmarked = mark == Mark::MIXED || is_moved || ordinals.len() > 1;
                 let is_other = self.limits.holders.mark(person).map_or(unmarked, |it| it != mark);
                 self.people.mixed.extend(is_other.then_some(person));
+                // Another account cannot vouch for the rows of a suspended one.
+                let is_stranger =
+                    is_other && self.limits.holders.mark(person).is_some_and(Mark::is_proof);
+                if !(is_stranger && self.customers.excluded.suspended.contains(person)) {
+                    self.people.changes.verdicts.confirmed.insert(person);
+                }
             }
         }
         let changes = &mut self.people.changes;
         let position = changes.fresh.len();
-        changes.excluded.extend(ordinals.iter().skip(1));
+        changes.verdicts.displaced.extend(ordinals.iter().filter(|it| Some(**it) != before));
         let attributes = phone.attributes.with(Dimension::AgeBand, age_band);
         match before {
             Some(ordinal) => changes.told.push((ordinal, attributes, is_moved)),
@@ -442,25 +518,113 @@ impl Folding<'_> {
         changes.targets.extend(beside.iter().map(|it| (it.0, it.1, near)));
     }
 
-    /// Leaves SIMs out, and returns their new status; a person who was loaded before is excluded and stays out.
-    fn exclude(&mut self, names: &[u128], sims: &[&Sim], why: &'static str) -> Status {
+    /// The person whom SIMs join, and all to whom they led until now.
+    ///
+    /// An objection outweighs all. Otherwise an account keeps its person, so that the right list parts two people again
+    /// whom a wrong one joined.
+    fn loaded_as(
+        &self,
+        names: &[u128],
+        sims: &[&Sim],
+        known: &[Status],
+    ) -> (Option<u32>, Vec<u32>) {
+        let Customers { register, excluded, .. } = self.customers;
+        let old_numbers =
+            sims.iter().filter(|sim| sim.tenure.0 == ALWAYS.0).map(|sim| sim.subscriber);
+        let former =
+            apart(names, sims).chain(old_numbers).flat_map(|name| register.last_holders(name));
+        let mut persons: Vec<u32> =
+            known.iter().filter_map(|status| status.ordinal()).chain(former).collect();
+        persons.retain(|person| !excluded.children.contains(*person));
+        persons.sort_unstable();
+        persons.dedup();
+        let of_account = apart(names, sims).flat_map(|name| register.find(name));
+        let of_account: Vec<u32> = of_account.filter_map(|(_, status)| status.ordinal()).collect();
+        let rank =
+            |person: &u32| (!excluded.objected.contains(*person), !of_account.contains(person));
+        // A number that moves to a new account takes its person along, unless the old account goes on.
+        let has_account = sims.iter().all(|sim| sim.holder && sim.account != sim.subscriber);
+        let is_free = |person: &u32| {
+            excluded.objected.contains(*person)
+                || of_account.contains(person)
+                || !(has_account && self.limits.with_account.contains(*person))
+        };
+        (persons.iter().copied().filter(is_free).min_by_key(rank), persons)
+    }
+
+    /// Leaves SIMs out, and returns the status of those whose rows are not stored.
+    fn exclude(
+        &mut self,
+        names: &[u128],
+        sims: &[&Sim],
+        why: &'static str,
+        severity: Severity,
+    ) -> Status {
         *self.people.out.entry(why).or_default() += u64::try_from(sims.len()).unwrap_or_default();
         let known = self.known(names, sims);
+        let persons = known.iter().filter_map(|it| it.ordinal());
+        let was_person = persons.clone().count() > 0;
+        let objects =
+            known.iter().any(|it| it.objected()) || was_person && sims.iter().any(|it| it.opt_out);
+        let severity = if objects { Severity::Objection } else { severity };
         let changes = &mut self.people.changes;
-        let ordinals = known.iter().filter_map(|it| it.ordinal());
-        let was_person = ordinals.clone().count() > 0 || known.contains(&Status::GONE);
-        changes.excluded.extend(ordinals);
-        let status = if why == OBJECTED || known.iter().any(|it| it.objected()) {
-            Status::OUT
-        } else if was_person {
-            Status::GONE
-        } else {
-            Status::EXCLUDED
+        match severity {
+            Severity::Objection => changes.excluded.extend(persons),
+            Severity::Child => changes.verdicts.children.extend(persons),
+            Severity::Doubt => changes.verdicts.suspended.extend(persons),
+            Severity::NumberOnly => changes.verdicts.displaced.extend(persons),
+        }
+        let status = match severity {
+            Severity::Objection => Status::OUT,
+            Severity::Child if was_person || known.contains(&Status::GONE) => Status::GONE,
+            _ => Status::EXCLUDED,
         };
-        let target = Target::Known(status);
-        changes.targets.extend(sims.iter().map(|it| (it.subscriber, it.tenure, target)));
-        changes.targets.extend(apart(names, sims).map(|it| (it, ALWAYS, target)));
+        if severity != Severity::Doubt || !was_person {
+            changes
+                .targets
+                .extend(apart(names, sims).map(|it| (it, ALWAYS, Target::Known(status))));
+        }
+        for sim in sims {
+            let kept = (severity == Severity::Doubt).then(|| self.as_loaded(sim)).flatten();
+            self.point(sim, kept.unwrap_or(status));
+        }
         status
+    }
+
+    /// The status under which a SIM's rows go on being stored for the person who has them.
+    fn as_loaded(&self, sim: &Sim) -> Option<Status> {
+        let person = self.known(&[], &[sim]).iter().rev().find_map(|status| status.ordinal())?;
+        Some(Status::person(person, sim.consent))
+    }
+
+    fn point(&mut self, sim: &Sim, status: Status) {
+        self.people.changes.targets.push((sim.subscriber, sim.tenure, Target::Known(status)));
+    }
+
+    /// What a SIM of an overtaken list adds to the newer one, apart from the consent of its days: an objection, a
+    /// number that the newer list lacks, or the days before its first contract there.
+    fn beyond_newer_list(&mut self, sim: &Sim) -> Option<Sim> {
+        let register = self.customers.register;
+        let known = register.find(sim.subscriber);
+        if known.iter().all(|(_, status)| *status == Status::FORETOLD) {
+            let is_left_out =
+                |(_, status): &Holding| [Status::EXCLUDED, Status::GONE].contains(status);
+            if sim.holder && !sim.opt_out && register.find(sim.account).iter().any(is_left_out) {
+                self.exclude(&[], &[sim], "excluded_before", Severity::NumberOnly);
+                return None;
+            }
+            return Some(*sim);
+        }
+        if sim.opt_out {
+            return (!self.customers.is_out(sim)).then_some(*sim);
+        }
+        if let Some(status) = self.as_loaded(sim) {
+            self.point(sim, status);
+        }
+        let first =
+            known.iter().filter_map(|&((from, to), _)| (from <= to).then_some(from)).min()?;
+        let (from, to) = sim.tenure;
+        (first > from.max(FIRST_DAY)).then(|| Sim { tenure: (from, to.min(first - 1)), ..*sim })
     }
 
     /// Everybody whom a person's pseudonyms referred to until now. A number whose contract began inside the period or
@@ -471,8 +635,7 @@ impl Folding<'_> {
         let of_sims = sims.iter().flat_map(|sim| {
             let statuses = register.find(sim.subscriber).into_iter();
             statuses.filter(|it| {
-                let stays = it.1.objected() || it.1 == Status::GONE;
-                let same = sim.tenure.0 == ALWAYS.0 || it.0 == sim.tenure || stays;
+                let same = sim.tenure.0 == ALWAYS.0 || it.0 == sim.tenure || it.1.objected();
                 same && overlap(it.0, sim.tenure)
             })
         });
@@ -490,13 +653,4 @@ fn is_number(account: &SubscriberId<'_>, id: &SubscriberId<'_>) -> bool {
 /// Names of a person that are not the SIMs' own.
 fn apart<'it>(names: &'it [u128], sims: &'it [&Sim]) -> impl Iterator<Item = u128> + 'it {
     names.iter().copied().filter(|name| sims.iter().all(|it| it.subscriber != *name))
-}
-
-/// Whether two tenures share a day.
-const fn overlap(left: Tenure, right: Tenure) -> bool {
-    let (from, to) = (
-        if left.0 > right.0 { left.0 } else { right.0 },
-        if left.1 < right.1 { left.1 } else { right.1 },
-    );
-    from <= to
 }

@@ -8,6 +8,7 @@ use std::path::{Path, PathBuf};
 use error::Result;
 use jiff::Timestamp;
 use jiff::civil::Date;
+use publication::Period;
 use vault::Vault;
 use vault::instance::Instance;
 
@@ -49,6 +50,20 @@ pub struct Contents {
     pub days: BTreeMap<&'static str, BTreeSet<Date>>,
     /// Its lists of objections, each with the time at which it was written.
     pub objections: Vec<(Timestamp, PathBuf)>,
+}
+
+/// Which lists a delivery has, and which months need some for its records.
+#[doc(hidden)]
+#[derive(Clone, Debug, Default)]
+pub struct Brings {
+    /// Whether it has customers, or records that need none.
+    pub customers: bool,
+    /// Whether it has cells.
+    pub cells: bool,
+    /// Its customer files that say who objects.
+    pub objections: Vec<PathBuf>,
+    /// The months of its events and web records, due or not.
+    pub months: BTreeSet<Period>,
 }
 
 /// Lists the deliveries at or below `source`, and the folders that are not complete.
@@ -97,14 +112,33 @@ impl Delivery {
     #[doc(hidden)]
     #[must_use]
     pub fn has_only_side_files(&self, instance: &Instance) -> bool {
-        let claimed = || {
-            source::discover(
-                &Stores::new()?,
-                std::slice::from_ref(&self.folder),
-                &crate::mappings(instance)?,
-            )
-        };
-        claimed().is_ok_and(|all| all.iter().all(|(_, mapping)| mapping.class.is_side_file()))
+        self.claimed(instance)
+            .is_ok_and(|all| all.iter().all(|(_, mapping)| mapping.class.is_side_file()))
+    }
+
+    /// What it brings; nothing if its files cannot be matched, which its load reports.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn brings(&self, instance: &Instance) -> Brings {
+        let mut brings = Brings::default();
+        for (file, mapping) in self.claimed(instance).unwrap_or_default() {
+            brings.customers |= mapping.class == Class::Customers || mapping.people_from_rows;
+            brings.cells |= mapping.class == Class::Cells || mapping.has_positions();
+            if mapping.class.is_of_days() {
+                brings.months.extend(dates(&file.label).into_iter().map(Period::of));
+            } else if mapping.class == Class::Customers && mapping.columns.contains_key("opt_out") {
+                brings.objections.push(file.path);
+            }
+        }
+        brings
+    }
+
+    fn claimed(&self, instance: &Instance) -> Result<Vec<source::Claimed>> {
+        source::discover(
+            &Stores::new()?,
+            std::slice::from_ref(&self.folder),
+            &crate::mappings(instance)?,
+        )
     }
 
     /// Matches its files with the mappings of an instance; of a table, those that were due at its last commit.
@@ -112,8 +146,7 @@ impl Delivery {
     /// # Errors
     /// As a load, before any file is read: `I20` to `I22`, `I26`, `I30`.
     pub fn contents(&self, instance: &Instance) -> Result<Contents> {
-        let (stores, folder) = (Stores::new()?, std::slice::from_ref(&self.folder));
-        let claimed = source::discover(&stores, folder, &crate::mappings(instance)?)?;
+        let claimed = self.claimed(instance)?;
         let (options, vault) = (IngestOptions::default(), Vault::open(instance)?);
         let claimed = delta::due(claimed, &options, (instance, &vault), self.marked)?.files;
         let mut contents = Contents { files: claimed.len(), ..Contents::default() };

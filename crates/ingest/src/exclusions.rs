@@ -16,10 +16,9 @@ use vault::keys::{Kept, random_name};
 use vault::lock::{VaultLock, WhileRead};
 use vault::manifest::{Manifest, PeriodRecord};
 use vault::sensitive::Shutter;
-use vault::table::Table;
 
 use crate::objectors::Objectors;
-use crate::people::People;
+use crate::people::{Excluded, People};
 use crate::register::Register;
 use crate::retention::remove_excluded;
 use crate::subscriber_id::IdReader;
@@ -105,8 +104,7 @@ impl Joining<'_> {
     fn month(&mut self, period: Period, record: &mut PeriodRecord) -> Result<()> {
         let vault = self.vault;
         let register = Register::read(&vault.tables(&record.pseudonyms)?)?;
-        let excluded =
-            vault.tables(&record.excluded)?.first().map_or(Ok(Vec::new()), Table::persons)?;
+        let excluded = Excluded::read(vault, record)?;
         let mut objections = MonthObjections::of(self.entries, period);
         let changes = objections.lacking_in(&register, &excluded);
         objections.note_objected(&register);

@@ -69,8 +69,7 @@ pub fn rows_of(
     record: &PeriodRecord,
     ordinals: &[u32],
 ) -> Result<Vec<WaitingRow>> {
-    let mut cells = Cells::default();
-    record.cells.iter().try_for_each(|it| cells.read(&vault.present(it)?))?;
+    let cells = Cells::stored(vault, record)?;
     let month = calendar.date(FIRST_DAY).map(publication::Period::of);
     let sites = month.map_or_else(|| vault.sites(), |month| vault.sites_of(month))?;
     let land = vault.geography()?;

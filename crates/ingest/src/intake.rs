@@ -46,8 +46,10 @@ pub struct Intake {
     pub pseudonymiser: Pseudonymiser,
     /// The people whom they refer to.
     pub register: Register,
-    /// Persons whom every scan drops: nothing more of them is stored, whichever SIM it comes from.
+    /// Persons whose rows are deleted: nothing more of them is stored, whichever SIM it comes from.
     pub excluded: RoaringBitmap,
+    /// The days whose own customer list was set aside.
+    pub days_without_list: DaySet,
     /// Persons who are visitors from abroad: only their stays are stored.
     pub guests: RoaringBitmap,
     /// Days and hours of the period.
@@ -119,6 +121,7 @@ impl Intake {
         packed: &mut Vec<Row>,
     ) {
         let columns = Columns::of(chunk, &file.mapping);
+        let sealed = if file.mapping.class == Class::Web { self.visit } else { self.presence };
         let (mut lengths, mut by_day, mut span) = ([0_u64; 33], [0_u64; 64], (i64::MAX, i64::MIN));
         let rows: Vec<(usize, u64)> = chunk.numbered().collect();
         // Each lookup has its own loop, so that the processor fetches the memory of several rows at once.
@@ -149,6 +152,13 @@ impl Intake {
                 && Reason::PLACELESS.contains(&reason)
             {
                 self.miss(columns, (row, number), known, reason, tally);
+            }
+            if let Err(reason) = outcome
+                && let Some(moment) =
+                    value_of(columns.instants, row).and_then(|it| self.calendar.locate(it))
+                && sealed.admits(moment.day, file).is_ok()
+            {
+                tally.lost.add(moment.day, reason);
             }
             if let Some((key, beside)) = tally.add(number, outcome) {
                 by_day[usize::from(key.day & 63)] += 1;
@@ -316,8 +326,8 @@ impl Intake {
         let instant = value_of(columns.instants, row).ok_or(Reason::BadTime)?;
         let moment = self.calendar.locate(instant).ok_or(SealedSet::beyond(file))?;
         sealed.admits(moment.day, file)?;
-        let status = status.ok_or(Reason::UnknownSubscriber)?;
-        let status = self.register.on(moment.day, pseudonym, status);
+        let entry = status.ok_or(Reason::UnknownSubscriber)?;
+        let status = self.register.on(moment.day, pseudonym, entry);
         match status {
             Status::BETWEEN => return Err(Reason::NoContract),
             it if it.crowd().is_some() => return Err(Reason::CrowdedSubscriber),
@@ -328,7 +338,17 @@ impl Intake {
         if !file.mapping.keeps_visitors && self.guests.contains(person) {
             return Err(Reason::VisitorFromAbroad);
         }
-        if file.mapping.basis.is_consent() && !status.consents() {
+        // A list that was set aside may have withdrawn a consent, so the next list must still have it.
+        let is_withdrawn = || {
+            let gap = (self.days_without_list >> moment.day).trailing_ones();
+            let next = self.register.on(
+                moment.day + u8::try_from(gap).unwrap_or_default(),
+                pseudonym,
+                entry,
+            );
+            next == Status::person(person, false)
+        };
+        if file.mapping.basis.is_consent() && (!status.consents() || is_withdrawn()) {
             return Err(Reason::NoConsent);
         }
         // Enough of the pseudonym to tell the devices of one person apart.

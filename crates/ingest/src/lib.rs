@@ -5,6 +5,7 @@
 //! (5) Pseudonymise, reduce and sort events and web records, and seal them by day. (6) Commit. A batch that fails
 //! leaves nothing behind. Mappings: docs/mapping.md.
 
+mod attempt;
 mod book;
 mod calendar;
 mod call;
@@ -36,6 +37,7 @@ mod key;
 mod letters;
 mod lines;
 mod listed;
+mod lists;
 mod load;
 mod location;
 mod mapping;
@@ -61,6 +63,7 @@ mod recent;
 mod register;
 mod replace;
 mod report;
+mod reread;
 pub mod retention;
 pub mod rights;
 mod rows;
@@ -94,23 +97,23 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use error::{Code, Error, Result};
+use jiff::Timestamp;
 use publication::Period;
 
+use attempt::Attempt;
 use declare::Declaration;
 use delta::Due;
-use exclusions::MonthObjections;
-use load::{Load, Setting};
+use lists::{Arrival, Lists};
 use months::Months;
 use side_files::SideFiles;
 use source::{Claimed, FileId, SourceFile};
 use store::Stores;
-use vault::batch::{Batch, sweep};
+use vault::Vault;
+use vault::batch::sweep;
 use vault::clock::Clock;
-use vault::instance::{Instance, free};
+use vault::instance::Instance;
 use vault::lock::{VaultLock, WhileRead};
 use vault::manifest::PeriodRecord;
-use vault::markings::Concerned;
-use vault::{Vault, ranges};
 
 pub use corrections::{correct, rewritten_days};
 pub use deliveries::{Contents, Delivery, Found, deliveries};
@@ -126,10 +129,17 @@ pub use shuffle::{read_part, seal_range};
 pub use tally::Examples;
 pub use vault::manifest::Share;
 pub use vault::visit::SITES_MAX;
+#[doc(hidden)]
+pub use {
+    deliveries::Brings,
+    options::Terms,
+    reread::{Reread, reread},
+};
 
 /// Loads `sources` (folders with `_SUCCESS`, or single files) into the vault.
 ///
-/// Guarantee: when this returns, either everything is loaded or nothing is; loading the same files again changes
+/// Guarantee: when this returns, either everything is loaded or nothing is, except for the objections of a batch that
+/// waits for a decision; loading the same files again changes
 /// nothing; a plan reads and checks everything and leaves the instance as it was. The raw ids of the files are nowhere
 /// in the instance.
 ///
@@ -143,7 +153,7 @@ pub fn ingest(
     clock: &dyn Clock,
     progress: &mut dyn FnMut(Progress<'_>),
 ) -> Result<IngestReport> {
-    take_in(instance, sources, options, Scope::Whole, clock, progress)
+    take_in(instance, sources, (*options).into(), Scope::Whole, clock, progress)
 }
 
 /// Loads `sources` as [`ingest`] does, month by month where the names of their files indicate several; `hear` gets the
@@ -162,11 +172,28 @@ pub fn ingest_months(
     progress: &mut dyn FnMut(Progress<'_>),
     hear: &mut dyn FnMut(IngestReport) -> Result<()>,
 ) -> Result<()> {
+    ingest_on_terms(instance, sources, (*options).into(), clock, progress, hear)
+}
+
+/// [`ingest_months`] for the program.
+///
+/// # Errors
+/// As that.
+#[doc(hidden)]
+pub fn ingest_on_terms(
+    instance: &Instance,
+    sources: &[PathBuf],
+    terms: Terms<'_>,
+    clock: &dyn Clock,
+    progress: &mut dyn FnMut(Progress<'_>),
+    hear: &mut dyn FnMut(IngestReport) -> Result<()>,
+) -> Result<()> {
+    let options = &terms.options;
     let is_said = options.period.is_some() || options.days.is_some() || options.replace.is_some();
     let (months, notes) =
         if is_said { Default::default() } else { months_of(instance, sources, clock)? };
     let Some(last) = months.last().filter(|_| months.len() > 1) else {
-        return hear(ingest(instance, sources, options, clock, progress)?);
+        return hear(take_in(instance, sources, terms, Scope::Whole, clock, progress)?);
     };
     for month in &months {
         if month != last && months::is_destroyed(instance, *month)? {
@@ -174,7 +201,8 @@ pub fn ingest_months(
         }
         let scope = if month == last { Scope::Last } else { Scope::Earlier };
         let options = IngestOptions { period: Some(*month), ..*options };
-        let mut report = take_in(instance, sources, &options, scope, clock, progress)?;
+        let mut report =
+            take_in(instance, sources, Terms { options, ..terms }, scope, clock, progress)?;
         report.warnings.retain(|it| !notes.contains(it));
         report.warnings.extend(notes.iter().filter(|_| month == last).cloned());
         if month == last || !report.nothing_changed() || !report.files.is_empty() {
@@ -232,21 +260,21 @@ pub fn replay(
     })?;
     let period = options.period.map_or_else(|| waiting.period.parse(), Ok)?;
     let options = IngestOptions { period: Some(period), ..*options };
-    take_in(instance, sources, &options, Scope::Waiting(waiting), clock, progress)
+    take_in(instance, sources, options.into(), Scope::Waiting(waiting), clock, progress)
 }
 
 fn take_in(
     instance: &Instance,
     sources: &[PathBuf],
-    options: &IngestOptions,
+    terms: Terms<'_>,
     scope: Scope,
     clock: &dyn Clock,
     progress: &mut dyn FnMut(Progress<'_>),
 ) -> Result<IngestReport> {
-    let started = clock.now();
+    let (started, options) = (clock.now(), &terms.options);
     let _lock = VaultLock::take(instance)?;
     let open = if options.purpose == Purpose::Load { exclusions::open } else { exclusions::read };
-    let (vault, mut list) = open(instance)?;
+    let (vault, _) = open(instance)?;
     sweep(instance, vault.manifest(), WhileRead::Leave)?;
     let mappings = mappings(instance)?;
     let mut hear = |bytes_done, bytes_total| {
@@ -254,6 +282,7 @@ fn take_in(
     };
     let stores = Stores::new()?;
     let claimed = source::discover(&stores, sources, &mappings)?;
+    let is_alone = claimed.iter().all(|(_, mapping)| !mapping.class.is_of_days());
     let Due { files: claimed, notes, period } = match scope {
         Scope::Waiting(_) => Due { files: claimed, notes: Vec::new(), period: None },
         _ => delta::due(claimed, options, (instance, &vault), started)?,
@@ -274,8 +303,25 @@ fn take_in(
     let declaration = Declaration::of(&files, options)?;
     let period = declaration.period;
     let record = vault.record(period);
-    let as_of = objections::as_of(&files, record.objections_as_of);
-    let (mut new, already) = choose(files, &declaration, &scope, (&vault, &mappings))?;
+    let mut lists = Lists::of(&vault, period, &mappings);
+    lists.objections_only = single_files(instance, terms.objections_from, &mappings)?;
+    let as_of = objections::as_of(&lists.objections_only, record.objections_as_of);
+    let as_of = objections::as_of(&files, as_of);
+    let (mut new, mut already) = choose(files, &declaration, &scope, (&vault, &mappings))?;
+    let (is_unattended, follows_cells) =
+        (terms.is_unattended, !vault.record(period.before()?).cells.is_empty());
+    let arrival = Arrival {
+        declaration: &declaration,
+        record: &record,
+        files: &new,
+        is_alone,
+        is_unattended,
+        follows_cells,
+    };
+    let in_force =
+        [Class::Customers, Class::Cells].map(|class| lists.add(class, &arrival)).concat();
+    already.extend(new.extract_if(.., |it| it.is_list() && in_force.contains(&it.path)));
+    lists.relocate(&already);
     for file in &mut new {
         file.in_period_before |= before.contains(&file.path);
     }
@@ -295,51 +341,31 @@ fn take_in(
         report.replay = 1 + replays(&vault, &waiting.batch);
     }
     report.people.total = record.customers();
-    if !new.is_empty() {
-        // If nobody is loaded, missing objections are not the first problem to report.
-        let brings_people = new.iter().any(|it| it.mapping.class == Class::Customers);
-        if as_of.is_some() || record.persons > 0 || brings_people {
-            objections::check_fresh(&new, as_of, started)?;
-            report.warnings.extend(objections::named_of_old(&new, started));
-        }
-        let (vault_dir, memory) = (instance.vault_dir(), instance.config.memory);
-        disk_space::check(&new, memory, &vault_dir, free(&vault_dir))?;
-        let batch = Batch::begin(&vault_dir, &report.name())?;
-        let mut contracts = vault.manifest().contracts.clone();
-        contract::hold(&mut new, &mut contracts, &mut side_files)?;
-        id_check::check(&new)?;
-        let setting = Setting {
-            instance,
-            vault: &vault,
-            batch: &batch,
-            declaration,
-            contracts,
-            purpose: options.purpose,
-            as_of,
-            waiting: waiting.as_ref().map(|it| it.batch.clone()),
-        };
-        let objections = MonthObjections::of(&mut list.entries, period);
-        let (mut manifest, book) =
-            Load::begin(setting, objections, progress)?.run(&new, &mut side_files, &mut report)?;
+    if new.is_empty() {
+        report.warnings.append(&mut side_files.warnings);
         if options.purpose == Purpose::Load {
-            // Before the commit: a crash in between leaves row locations that the next load writes again.
-            let folder = instance.quarantine_dir().join(report.name());
-            let month = waiting.as_ref().map_or(&report.period, |it| &it.period);
-            book.write_quarantine(&folder, &report.batch, month)?;
-            // The report too, so that no loaded batch lacks one; it is written again with its duration.
-            report.write(&instance.reports_dir(), &quality_page::render(&report))?;
-            list.commit(instance, &vault, batch, &mut manifest)?;
-            let markings_before = vault.manifest().exclusions.markings();
-            report.warnings.extend(Concerned::since(instance, markings_before)?.notice());
-            let beside = new.iter().filter(|it| it.is_of_other_month);
-            Quarantine::forget_hours(instance, &beside.map(known).collect::<Vec<_>>())?;
-            report.warnings.extend(copy_for_workers(instance, period));
+            note_lists(instance, &vault, period, lists)?;
         }
+    } else {
+        report.warnings.extend(check_objections(&new, &record, as_of, started)?);
+        let (vault, waiting) = (&vault, waiting.as_ref());
+        let attempt = Attempt {
+            instance,
+            vault,
+            declaration,
+            terms,
+            as_of,
+            waiting,
+            files: new,
+            lists,
+            side_files,
+            report,
+        };
+        report = attempt.run(progress)?;
     }
     if let (Some(waiting), Purpose::Load) = (waiting, options.purpose) {
         waiting.forget(instance, &replayed)?;
     }
-    report.warnings.append(&mut side_files.warnings);
     report.seconds = clock.now().duration_since(started).as_secs_f64();
     match options.purpose {
         Purpose::Load => report.write(&instance.reports_dir(), &quality_page::render(&report))?,
@@ -348,14 +374,44 @@ fn take_in(
     Ok(report)
 }
 
-/// Copies what is new of a period for the workers of a cluster; returns a warning if that fails.
-fn copy_for_workers(instance: &Instance, period: Period) -> Option<String> {
-    let cause =
-        Vault::open(instance).and_then(|it| ranges::complete(instance, &it, &[period])).err()?;
-    Some(format!(
-        "the batch is loaded, but the next count must copy it for the workers: {}",
-        cause.what()
-    ))
+/// Refuses new files while the objections are not fresh; returns warnings.
+fn check_objections(
+    new: &[SourceFile],
+    record: &PeriodRecord,
+    as_of: Option<Timestamp>,
+    now: Timestamp,
+) -> Result<Vec<String>> {
+    // If nobody is loaded, missing objections are not the first problem to report.
+    let brings_people = new.iter().any(|it| it.mapping.class == Class::Customers);
+    if as_of.is_some() || record.persons > 0 || brings_people {
+        objections::check_fresh(new, as_of, now)?;
+    }
+    Ok(objections::named_of_old(new, now).collect())
+}
+
+/// Records lists that equal those in force, and where loaded files are now; no row changes.
+fn note_lists(instance: &Instance, vault: &Vault, period: Period, lists: Lists) -> Result<()> {
+    if lists.history == Lists::of(vault, period, &[]).history {
+        return Ok(());
+    }
+    let mut manifest = vault.manifest().clone();
+    manifest.lists.insert(period.to_string(), lists.history);
+    manifest.replace(&instance.vault_dir())
+}
+
+/// Files that are named one by one, ready to be read.
+fn single_files(
+    instance: &Instance,
+    paths: &[PathBuf],
+    mappings: &[Arc<mapping::Mapping>],
+) -> Result<Vec<SourceFile>> {
+    if paths.is_empty() {
+        return Ok(Vec::new());
+    }
+    let (claimed, mut side_files) =
+        (source::discover(&Stores::new()?, paths, mappings)?, SideFiles::default());
+    let files = source::digested(claimed, instance.config.memory, &mut side_files, &mut |_, _| ())?;
+    Ok(with_rows(files, &[], &mut side_files)?.0)
 }
 
 /// Takes out the files of tables whose rows `period` has; also returns the paths of those that the month before has.
@@ -390,7 +446,15 @@ fn choose(
         seen.retain(|it| !of_days.contains(it.mapping.as_str()));
     }
     // Rows that still wait are read as often as they are asked for.
+    let mut lists = BTreeSet::new();
     let is_new = |file: &SourceFile| {
+        // A list may be needed again after another has replaced it; `Lists::add` decides that.
+        if file.is_list() {
+            return lists.insert((
+                FileId::new(&file.mapping.name, &file.hash),
+                name_dates::dates(&file.label),
+            ));
+        }
         seen.insert(FileId::new(&file.mapping.name, &file.hash)) || file.only.is_some()
     };
     let (mut new, mut already): (Vec<_>, Vec<_>) = files.into_iter().partition(is_new);
@@ -546,11 +610,13 @@ fn check_repeated(already: &[SourceFile], new: &[SourceFile], record: &PeriodRec
     Ok(())
 }
 
-/// The id of a batch: a digest over its period and files, and over the batches before where it replaces rows of theirs.
+/// The id of a batch: a digest over its period and files, and over the batches before where it replaces rows of theirs
+/// or reads a list again.
 fn batch_id(declaration: &Declaration, files: &[SourceFile], record: &PeriodRecord) -> String {
     let mut hasher = blake3::Hasher::new();
     hasher.update(declaration.period.to_string().as_bytes());
-    if declaration.replaces {
+    let is_known = |file: &SourceFile| record.loaded.iter().any(|loaded| loaded.hash == file.hash);
+    if declaration.replaces || files.iter().any(|file| file.is_list() && is_known(file)) {
         for batch in &record.batches {
             hasher.update(batch.as_bytes());
         }

@@ -3,6 +3,7 @@
 //! Places and cells first; then objections, so that nobody who objected is ever loaded; then people, then what people
 //! did. Each step stages its files and records them in the period's record.
 
+use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -22,11 +23,12 @@ use crate::declare::Declaration;
 use crate::exclusions::MonthObjections;
 use crate::intake::{Intake, SealedSet};
 use crate::listed::Listed;
+use crate::lists::Lists;
 use crate::location::Locator;
 use crate::name_dates::dates;
 use crate::objectors::Objectors;
 use crate::options::{Progress, Purpose};
-use crate::people::People;
+use crate::people::{DaysByClass, Excluded, People};
 use crate::pseudonym::Pseudonymiser;
 use crate::register::Register;
 use crate::report::IngestReport;
@@ -42,17 +44,19 @@ use vault::batch::Batch;
 use vault::home_source::HomeSource;
 use vault::instance::Instance;
 use vault::keys::{Kept, PseudonymKey, TableKeys, random_name};
+use vault::list_history::Dating;
 use vault::manifest::{Loaded, Manifest, PeriodRecord, TableRecord};
-use vault::table::Table;
 use vault::{Vault, places};
 
 mod census;
 mod coverage;
 mod days;
 mod guests;
+mod hold;
 mod homes;
 mod masts;
 mod outages;
+mod outdated;
 mod persons;
 mod public;
 mod replaced;
@@ -79,6 +83,11 @@ pub struct Load<'door> {
     /// The month's part of the list of exclusions.
     month_objections: MonthObjections<'door>,
     listed: Listed,
+    lists: Lists,
+    /// What the batch's lists change too much of.
+    mass_changes: BTreeMap<Class, String>,
+    accepted: Option<&'door str>,
+    is_held: &'door Cell<bool>,
     people: People<'door>,
     record: PeriodRecord,
     manifest: Manifest,
@@ -140,6 +149,12 @@ pub struct Setting<'door> {
     pub as_of: Option<Timestamp>,
     /// The batch whose rows are read again.
     pub waiting: Option<String>,
+    /// The month's lists, with those of the batch.
+    pub lists: Lists,
+    /// Why the operator accepts changes that would wait for a decision.
+    pub accepted: Option<&'door str>,
+    /// Set if the batch is refused for such a change.
+    pub is_held: &'door Cell<bool>,
 }
 
 impl<'door> Load<'door> {
@@ -152,8 +167,19 @@ impl<'door> Load<'door> {
         month_objections: MonthObjections<'door>,
         progress: &'door mut dyn FnMut(Progress<'_>),
     ) -> Result<Self> {
-        let Setting { instance, vault, batch, declaration, contracts, purpose, as_of, waiting } =
-            setting;
+        let Setting {
+            instance,
+            vault,
+            batch,
+            declaration,
+            contracts,
+            purpose,
+            as_of,
+            waiting,
+            lists,
+            accepted,
+            is_held,
+        } = setting;
         let period = declaration.period;
         let geography = vault.geography()?;
         let sectors = vault::sectors::data_type(&geography);
@@ -169,8 +195,7 @@ impl<'door> Load<'door> {
         }?;
         let keys = table_keys(instance, vault, period, purpose)?;
         let register = Register::read(&vault.tables(&record.pseudonyms)?)?;
-        let excluded =
-            vault.tables(&record.excluded)?.first().map_or(Ok(Vec::new()), Table::persons)?;
+        let excluded = Excluded::read(vault, &record)?;
         let calendar = Calendar::new(period, &instance.zone())?;
         // Days that are replaced now are read under the current records.
         let again = declaration.days.filter(|_| declaration.replaces);
@@ -194,6 +219,10 @@ impl<'door> Load<'door> {
             objectors: Objectors::read(vault, instance)?,
             month_objections,
             listed: Listed::default(),
+            lists,
+            mass_changes: BTreeMap::new(),
+            accepted,
+            is_held,
             people: People::new(batch, (period, keys, sectors), (register, excluded), loaded),
             record,
             manifest,
@@ -235,6 +264,7 @@ impl<'door> Load<'door> {
         let new_cells = (self.record.cells.len() > lists_before).then_some(&cells);
         let built = self.with_new_masts(new_cells, |load| {
             load.objections(of(Class::OptOut))?;
+            load.objections_of_customers(&postcodes)?;
             load.customers(of(Class::Customers), &postcodes, report)
         })?;
         report.warnings.extend(self.moved()?);
@@ -248,6 +278,7 @@ impl<'door> Load<'door> {
             self.book.check_shares()?;
             objections.clone()?;
         }
+        self.hold_mass_changes(files, report)?;
         // After the people are checked: a topology without a usable cell has an error of its own.
         of(Class::Cells).zip(of_cells).for_each(|(file, tally)| self.book.add(file, tally));
         let places = self.sensitive_places(of(Class::SensitivePlaces))?;
@@ -260,10 +291,11 @@ impl<'door> Load<'door> {
         let has_maps = self.side_step(Class::Coverage, files, side_files, |load, own| {
             load.coverage_maps(own, &cells)
         })?;
-        let build = || Locator::new(&self.geography).network(&cells.mast_sites().0);
+        let build = || cells.network(&Locator::new(&self.geography));
         let tiles = built.or_else(|| has_maps.then(build));
         let masts = self.masts(&places, tiles, report)?;
         let (shut, of_stays) = self.shut_cells(&cells, &masts);
+        self.people.excluded.disentangle(self.replaced_days(files));
         let intake = self.intake(cells, shut, sites, countries.clone())?;
         self.presence(files, (&intake, of_stays), report)?;
         self.store_masts(masts, !places.is_empty(), report)?;
@@ -292,7 +324,8 @@ impl<'door> Load<'door> {
         }
         report.people.new = self.record.customers() - customers_before;
         report.people.total = self.record.customers();
-        report.people.excluded = u32::try_from(self.people.excluded().len()).unwrap_or(u32::MAX);
+        report.people.excluded =
+            u32::try_from(self.people.excluded.all().len()).unwrap_or(u32::MAX);
         report.files_loaded = files.iter().map(|it| it.label.clone()).collect();
         self.finish(files, &report.name())
     }
@@ -300,8 +333,10 @@ impl<'door> Load<'door> {
     fn finish(mut self, files: &[SourceFile], batch: &str) -> Result<(Manifest, Book)> {
         // Data that no scan reads leaves the snapshot unchanged, so its releases remain paid for.
         let is_reference = |it: &SourceFile| it.mapping.class.is_reference();
-        let holidays_before = self.vault.record(self.period).holidays;
-        let same = files.iter().all(is_reference) && self.record.holidays == holidays_before;
+        let before = self.vault.record(self.period);
+        let same = files.iter().all(is_reference)
+            && self.record.holidays == before.holidays
+            && self.record.excluded == before.excluded;
         if !same || self.record.snapshot.is_empty() {
             self.record.snapshot = random_name()?;
         }
@@ -337,6 +372,7 @@ impl<'door> Load<'door> {
         {
             self.record.homes = [source.prefix(), &random_name()?].concat();
         }
+        self.manifest.lists.insert(self.period.to_string(), self.lists.history);
         self.manifest.periods.insert(self.period.to_string(), self.record);
         Ok((self.manifest, self.book))
     }
@@ -377,10 +413,7 @@ impl<'door> Load<'door> {
         &mut self,
         files: impl Iterator<Item = &'file SourceFile>,
     ) -> Result<(Cells, Vec<Tally>)> {
-        let mut cells = Cells::default();
-        for stored in &self.record.cells {
-            cells.read(&self.vault.present(stored)?)?;
-        }
+        let mut cells = Cells::stored(self.vault, &self.record)?;
         let files: Vec<&SourceFile> = files.collect();
         let has_list = !(files.is_empty() && (cells.is_empty() || cells.are_stand_ins()));
         if has_list && (self.stand_ins.is_some() || cells.are_stand_ins()) {
@@ -411,7 +444,17 @@ impl<'door> Load<'door> {
         }
         new.settle(&mut tallies);
         self.book.note(new.doubts());
-        self.book.note(new.moved(&cells).into_iter().collect());
+        let last_month = cells.is_empty().then_some(self.vault.record(self.period.before()?));
+        let last_month = Cells::stored(self.vault, &last_month.unwrap_or_default())?;
+        let standing = self.lists.cells;
+        let changes = new.merge(
+            &cells,
+            &last_month,
+            standing.governed,
+            standing.dating == Some(Dating::Correction),
+        );
+        self.weigh_cells(&changes);
+        self.outdate_by_cells(&changes);
         stand_ins.iter().flat_map(|it| it.all()).for_each(|it| new.add_stand_in(it));
         let name = format!("{}/cells-{}.csv", self.period, self.record.cells.len());
         let path = self.batch.path(&name)?;
@@ -431,7 +474,7 @@ impl<'door> Load<'door> {
         let (errors, network) = std::thread::scope(|scope| {
             let both = scope.spawn(|| {
                 let locator = Locator::new(&geography);
-                let network = has_network.then(|| locator.network(&cells.mast_sites().0));
+                let network = has_network.then(|| cells.network(&locator));
                 (locator.place_errors(cells.masts()), network)
             });
             step(self).map(|()| both.join().unwrap_or_else(|it| std::panic::resume_unwind(it)))
@@ -470,6 +513,15 @@ impl<'door> Load<'door> {
         }
     }
 
+    /// The days whose rows the batch replaces.
+    fn replaced_days(&self, files: &[SourceFile]) -> DaysByClass {
+        let range = self.declaration.days.filter(|_| self.declaration.replaces);
+        let days = self.calendar.set(|date| range.is_some_and(|range| range.contains(date)));
+        let of =
+            |class| if files.iter().any(|file| file.mapping.class == class) { days } else { 0 };
+        DaysByClass { events: of(Class::Events), web: of(Class::Web) }
+    }
+
     /// What rows are checked against; the register moves in, since people are final now.
     fn intake(
         &mut self,
@@ -501,7 +553,8 @@ impl<'door> Load<'door> {
             ids: self.ids.clone(),
             pseudonymiser: self.pseudonymiser.clone(),
             register,
-            excluded: self.people.excluded().iter().collect(),
+            excluded: self.people.excluded.to_delete(),
+            days_without_list: self.lists.days_without_customers(),
             guests: self.guest_ordinals()?,
             calendar: Arc::clone(&self.calendar),
             cells,

@@ -1,5 +1,7 @@
 //! The options that a caller passes to a load, and the progress that the load reports back.
 
+use std::path::PathBuf;
+
 use publication::Period;
 pub use vault::clock::DayRange;
 
@@ -15,6 +17,26 @@ pub struct IngestOptions {
     pub replace: Option<DayRange>,
     /// Whether anything is to be stored.
     pub purpose: Purpose,
+}
+
+/// What the program decides about an ingest, beyond [`IngestOptions`].
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Terms<'caller> {
+    /// The options.
+    pub options: IngestOptions,
+    /// Why the operator accepts changes that would wait for a decision.
+    pub accepted: Option<&'caller str>,
+    /// Whether the nightly run found the sources, and no operator named them.
+    pub is_unattended: bool,
+    /// Customer files of a newer delivery, of which only the objections are taken.
+    pub objections_from: &'caller [PathBuf],
+}
+
+impl From<IngestOptions> for Terms<'_> {
+    fn from(options: IngestOptions) -> Self {
+        Self { options, ..Self::default() }
+    }
 }
 
 /// What an ingest is for.

@@ -1,7 +1,7 @@
 //! Maintains the people of a period: their ordinals, their attributes and the pseudonyms that refer to them.
 //!
 //! Every source of people (objections, customers, rows) produces [`Changes`], whole or in parts, and one function
-//! applies them. Guarantee: a pseudonym that once had an ordinal never gets another one.
+//! applies them. Guarantee: an ordinal is never given twice, and a person who objected never returns.
 
 use std::sync::Arc;
 
@@ -9,8 +9,9 @@ use arrow::array::{ArrayRef, UInt32Array};
 use arrow::datatypes::DataType;
 use error::{Code, Error, Result};
 use publication::Period;
+use roaring::RoaringBitmap;
 
-use crate::calendar::DaySet;
+use crate::calendar::{DaySet, days_where, sealed_days};
 use crate::key::PERSONS_MAX;
 use crate::moved::Moved;
 use crate::pseudonym::token;
@@ -22,6 +23,13 @@ use vault::keys::TableKeys;
 use vault::manifest::PeriodRecord;
 use vault::people::{self, Attributes};
 use vault::table::{self, Table, TableWriter};
+
+mod excluded;
+mod revision;
+
+pub use excluded::{DaysByClass, Excluded};
+pub use revision::Authority;
+use revision::Revision;
 
 /// Where a pseudonym is to point.
 #[derive(Clone, Copy, Debug)]
@@ -51,8 +59,23 @@ pub struct Changes {
     pub targets: Vec<(u128, Tenure, Target)>,
     /// The new attributes of persons who are already loaded.
     pub told: Vec<Word>,
-    /// Persons whom every later scan drops.
+    /// Persons who objected or are erased.
     pub excluded: Vec<u32>,
+    /// What a customer list says of the others who are already loaded.
+    pub verdicts: Verdicts,
+}
+
+/// Persons who are already loaded, by what a customer list says of them.
+#[derive(Default)]
+pub struct Verdicts {
+    /// They may be counted.
+    pub confirmed: RoaringBitmap,
+    /// They lose a number, and are suspended unless the list confirms them with another.
+    pub displaced: RoaringBitmap,
+    /// They may not be counted, whatever else the list says.
+    pub suspended: RoaringBitmap,
+    /// They are under 18.
+    pub children: RoaringBitmap,
 }
 
 /// The people of one period while a batch changes them.
@@ -62,8 +85,9 @@ pub struct People<'batch> {
     keys: TableKeys,
     /// The person that each pseudonym refers to.
     pub register: Register,
-    excluded: Vec<u32>,
-    excluded_before: usize,
+    /// Whom no count includes.
+    pub excluded: Excluded,
+    excluded_before: Excluded,
     /// The type of the column of sectors.
     pub sectors: DataType,
     /// Changes of ownership on days that are already loaded.
@@ -76,10 +100,10 @@ impl<'batch> People<'batch> {
     pub fn new(
         batch: &'batch Batch,
         (period, keys, sectors): (Period, TableKeys, DataType),
-        (register, out): (Register, Vec<u32>),
+        (register, out): (Register, Excluded),
         loaded: DaySet,
     ) -> Self {
-        let (excluded_before, moved) = (out.len(), Moved::new(loaded));
+        let (excluded_before, moved) = (out.clone(), Moved::new(loaded));
         Self { batch, period, keys, register, excluded: out, excluded_before, sectors, moved }
     }
 
@@ -90,7 +114,7 @@ impl<'batch> People<'batch> {
     pub fn apply(&mut self, changes: Changes, record: &mut PeriodRecord) -> Result<()> {
         let mut arrivals = self.arrivals(record, u64::MAX);
         arrivals.add(changes)?;
-        self.take_in(arrivals, record).map(drop)
+        self.take_in(arrivals, Authority::WITHOUT_LIST, record).map(drop)
     }
 
     /// Ready for changes part by part, of which `memory` bytes are held.
@@ -106,6 +130,7 @@ impl<'batch> People<'batch> {
             entries: SpillPartitions::new(&self.batch.spill_dir(), "entries", memory),
             told: Told::new(&self.batch.spill_dir(), memory / 4),
             excluded: Vec::new(),
+            verdicts: Verdicts::default(),
         }
     }
 
@@ -117,10 +142,21 @@ impl<'batch> People<'batch> {
     pub fn take_in(
         &mut self,
         arrivals: Arrivals<'batch>,
+        authority: Authority,
         record: &mut PeriodRecord,
     ) -> Result<Told> {
-        let Arrivals { writer, next, mut entries, told, excluded, .. } = arrivals;
-        self.excluded.extend(excluded);
+        let Arrivals { writer, next, mut entries, told, excluded, verdicts, .. } = arrivals;
+        let Verdicts { confirmed, displaced, suspended, children } =
+            if authority.is_overtaken { Verdicts::default() } else { verdicts };
+        self.excluded.objected.extend(excluded);
+        self.excluded.children |= children;
+        self.excluded.suspended = ((&self.excluded.suspended | &displaced) - confirmed) | suspended;
+        let mut revision = Revision {
+            authority,
+            excluded: &mut self.excluded,
+            displaced: &displaced,
+            moved: &mut self.moved,
+        };
         if let Some(writer) = writer {
             record.people.push(writer.finish()?);
             record.persons = next;
@@ -128,7 +164,7 @@ impl<'batch> People<'batch> {
         let mut growing = std::mem::take(&mut self.register).growing();
         let mut table: Option<register::Run> = None;
         for partition in 0..PARTITIONS {
-            let run = settled(entries.take(partition)?, growing.before(), &mut self.moved);
+            let run = revision.entries(entries.take(partition)?, growing.before());
             if run.is_empty() {
                 continue;
             }
@@ -143,32 +179,49 @@ impl<'batch> People<'batch> {
             table.write(&run)?;
             growing.add(&run);
         }
+        let [events, web] = [&record.presence, &record.visit].map(|table| {
+            // Rows that are held back are the first hours of the next day.
+            let sealed = sealed_days(self.period, table);
+            sealed | sealed << u8::from(table.held.is_some()) & days_where(self.period, |_| true)
+        });
+        for (&person, days) in
+            self.moved.passed_on.iter().filter(|(person, _)| displaced.contains(**person))
+        {
+            self.excluded.entangle(person, DaysByClass { events: events & days, web: web & days });
+        }
         self.register = growing.finish();
         record.pseudonyms.extend(table.map(register::Run::finish).transpose()?);
         Ok(told)
     }
 
-    /// Writes the exclusion list when it grew, and hands the register on.
+    /// Writes the exclusion list when it changed, and hands the register on.
     ///
     /// # Errors
     /// A fault when it cannot be written.
     pub fn seal(&mut self, record: &mut PeriodRecord) -> Result<Register> {
-        self.excluded.sort_unstable();
-        self.excluded.dedup();
-        if self.excluded.len() > self.excluded_before {
+        // An objection also reaches the rows that were stored before two persons turned out to be one.
+        let merged = self.register.merged_into(&self.excluded.objected);
+        let merged: RoaringBitmap =
+            merged.filter(|person| self.excluded.contains(*person)).collect();
+        self.excluded.objected |= merged;
+        self.excluded.children -= &self.excluded.objected;
+        self.excluded.suspended -= self.excluded.to_delete();
+        if self.excluded != self.excluded_before {
             let stem = format!("{}/suppressed-{}", self.period, record.batches.len());
-            let columns = [("person", DataType::UInt32)];
-            let mut writer = TableWriter::stage(self.batch, &stem, &columns, &self.keys)?;
-            writer.write(vec![Arc::new(UInt32Array::from(self.excluded.clone()))])?;
-            record.excluded = Some(writer.finish()?);
+            let leaves_nothing_to_purge = record.compacted == record.excluded
+                && self.excluded.to_delete() == self.excluded_before.to_delete();
+            record.excluded = self.excluded.write(self.batch, &stem, &self.keys)?;
+            if leaves_nothing_to_purge {
+                record.compacted.clone_from(&record.excluded);
+            }
         }
         Ok(std::mem::take(&mut self.register))
     }
 
-    /// Who is excluded.
+    /// How many persons were counted before this batch, and are excluded now without having objected.
     #[must_use]
-    pub fn excluded(&self) -> &[u32] {
-        &self.excluded
+    pub fn newly_left_out(&self) -> u64 {
+        (self.excluded.all() - &self.excluded.objected - self.excluded_before.all()).len()
     }
 }
 
@@ -183,15 +236,27 @@ pub struct Arrivals<'batch> {
     entries: SpillPartitions<Entry>,
     told: Told,
     excluded: Vec<u32>,
+    verdicts: Verdicts,
 }
 
 impl Arrivals<'_> {
+    /// How many persons of earlier batches the changes name.
+    #[must_use]
+    pub fn known_persons(&self) -> u64 {
+        let Verdicts { confirmed, displaced, suspended, children } = &self.verdicts;
+        (confirmed | displaced | suspended | children).len()
+    }
+
     /// Gives fresh persons their ordinals, which it returns, and records what points at them.
     ///
     /// # Errors
     /// `I46` when there are too many people, a fault when the disk is full.
     pub fn add(&mut self, changes: Changes) -> Result<Vec<u32>> {
-        let Changes { fresh, targets, told, excluded } = changes;
+        let Changes { fresh, targets, told, excluded, verdicts } = changes;
+        self.verdicts.confirmed |= verdicts.confirmed;
+        self.verdicts.displaced |= verdicts.displaced;
+        self.verdicts.suspended |= verdicts.suspended;
+        self.verdicts.children |= verdicts.children;
         self.excluded.extend(excluded);
         told.into_iter().try_for_each(|it| self.told.add(it))?;
         let ordinals = ordinals(&fresh, self.next)?;
@@ -219,35 +284,6 @@ impl Arrivals<'_> {
         }
         Ok(ordinals)
     }
-}
-
-/// The new entries, by pseudonym and days: the last one for the same days, unless `before` already has it.
-fn settled(mut run: Vec<Entry>, before: &Register, moved: &mut Moved) -> Vec<Entry> {
-    run.reverse();
-    run.sort_by_key(|it| (it.0, it.1));
-    run.dedup_by_key(|it| (it.0, it.1));
-    let mut all = Vec::with_capacity(run.len());
-    for own in run.chunk_by(|left, right| left.0 == right.0) {
-        let Some(&(pseudonym, ..)) = own.first() else { continue };
-        let known = before.find(pseudonym);
-        let first = all.len();
-        all.extend_from_slice(own);
-        // Before the first day of the new entries the previous holder remains: earlier rows are theirs.
-        let days = own.iter().map(|it| it.1).filter(|it| it.0 <= it.1);
-        if let Some(last) = days.map(|it| it.0).min().and_then(|it| it.checked_sub(1)) {
-            let before = known.iter().filter(|it| it.0.0 <= last && it.0.0 <= it.0.1);
-            all.extend(before.map(|it| (pseudonym, (it.0.0, it.0.1.min(last)), it.1)));
-        }
-        if let Some(now) = all.get_mut(first..) {
-            now.sort_by_key(|it| it.1);
-        }
-        if all.iter().skip(first).map(|it| (it.1, it.2)).eq(known.iter().copied()) {
-            all.truncate(first);
-        } else {
-            moved.note(&known, all.get(first..).unwrap_or_default());
-        }
-    }
-    all
 }
 
 /// The ordinals of fresh persons: by ascending pseudonym, so that they reveal nothing about the file.

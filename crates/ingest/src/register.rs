@@ -2,7 +2,7 @@
 //!
 //! An entry takes 20 bytes and half a byte of index. Pseudonyms are uniform, so their leading bits select a run of
 //! about eight entries. A number that changed hands refers to different people on different days. Such numbers are
-//! few, and a separate map holds their tenures.
+//! few, and a separate map holds their tenures, with two kinds of notes: [`FORMERLY`] and [`Status::OTHER_CONSENT`].
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::hint::black_box;
@@ -14,6 +14,7 @@ use arrow::array::{BooleanArray, FixedSizeBinaryArray, RecordBatch, UInt8Array, 
 use arrow::datatypes::DataType;
 use bytes::{Buf, BufMut};
 use error::{Code, Result};
+use roaring::RoaringBitmap;
 use serde::{Deserialize, Serialize};
 
 use crate::key::PERSONS_MAX;
@@ -39,6 +40,36 @@ pub type Tenure = (u8, u8);
 /// Every day.
 pub const ALWAYS: Tenure = (0, u8::MAX);
 
+/// The tenure of a note that names a person to whom the pseudonym led before.
+pub const FORMERLY: Tenure = (u8::MAX, 0);
+
+/// A status with its days.
+pub type Holding = (Tenure, Status);
+
+/// Whether an entry is a note beside those that say whose a pseudonym is.
+#[must_use]
+pub fn is_note((tenure, status): Holding) -> bool {
+    tenure == FORMERLY || status == Status::OTHER_CONSENT
+}
+
+/// Whether two tenures share a day.
+#[must_use]
+pub fn overlap(left: Tenure, right: Tenure) -> bool {
+    left.0.max(right.0) <= left.1.min(right.1)
+}
+
+/// The status on a day by the entries of one pseudonym, whose notes come last.
+#[must_use]
+pub fn status_on(holdings: &[Holding], day: u8) -> Status {
+    let mut then = holdings.iter().filter(|((first, last), _)| (*first..=*last).contains(&day));
+    let status = then.next().map_or(Status::BETWEEN, |&(_, status)| status);
+    if then.any(|&(_, note)| note == Status::OTHER_CONSENT) {
+        Status(status.0 ^ CONSENT)
+    } else {
+        status
+    }
+}
+
 impl Status {
     /// Known, and excluded: a child, a machine, an ended contract.
     pub const EXCLUDED: Self = Self(u32::MAX - 1);
@@ -48,9 +79,11 @@ impl Status {
     pub const BETWEEN: Self = Self(u32::MAX - 2);
     /// The holder depends on the day, see [`Register::find`].
     const BY_DAY: Self = Self(u32::MAX - 3);
+    /// A note among the entries of such a number: on its days, consent is the opposite of the newest list's.
+    pub const OTHER_CONSENT: Self = Self::BY_DAY;
     /// Objected, and no record ever had this number: it may come yet.
     pub const FORETOLD: Self = Self(u32::MAX - 4);
-    /// Was loaded as a person, and was found not to be one; stays so for the period.
+    /// Was loaded as a person, whose rows are deleted for another cause than an objection.
     pub const GONE: Self = Self(u32::MAX - 5);
     /// The base from which an account's number of SIMs (one or more) is subtracted, if one person cannot have so many.
     const CROWDED: Self = Self(u32::MAX - 5);
@@ -158,7 +191,10 @@ impl Register {
     /// Whom each pseudonym refers to, and when.
     pub fn entries(&self) -> impl Iterator<Item = Entry> {
         let by_day = self.by_day.iter().flat_map(|(name, holders)| {
-            holders.iter().map(|(tenure, status)| (*name, *tenure, *status))
+            holders
+                .iter()
+                .filter(|holding| !is_note(**holding))
+                .map(|(tenure, status)| (*name, *tenure, *status))
         });
         let always = self.pseudonyms.iter().zip(&self.statuses);
         let always = always.filter(|(_, status)| **status != Status::BY_DAY);
@@ -230,14 +266,35 @@ impl Register {
         if status != Status::BY_DAY {
             return status;
         }
-        let tenures = self.tenures(pseudonym);
-        let then = tenures.iter().find(|it| (it.0.0..=it.0.1).contains(&day));
-        then.map_or(Status::BETWEEN, |it| it.1)
+        status_on(self.tenures(pseudonym), day)
     }
 
     /// Everybody whom a pseudonym ever refers to, with the days.
     #[must_use]
-    pub fn find(&self, pseudonym: u128) -> Vec<(Tenure, Status)> {
+    pub fn find(&self, pseudonym: u128) -> Vec<Holding> {
+        let mut holdings = self.with_notes(pseudonym);
+        holdings.retain(|holding| !is_note(*holding));
+        holdings
+    }
+
+    /// The persons to whom a pseudonym led, if it leads to nobody now.
+    pub fn last_holders(&self, pseudonym: u128) -> impl Iterator<Item = u32> {
+        let holdings = self.tenures(pseudonym);
+        let is_vacant = holdings.iter().all(|(_, status)| status.ordinal().is_none());
+        former_holders(holdings).filter(move |_| is_vacant)
+    }
+
+    /// The persons who lost a pseudonym to one of `persons`.
+    pub fn merged_into(&self, persons: &RoaringBitmap) -> impl Iterator<Item = u32> {
+        let is_theirs =
+            |(_, status): &Holding| status.ordinal().is_some_and(|person| persons.contains(person));
+        let theirs = self.by_day.values().filter(move |holdings| holdings.iter().any(is_theirs));
+        theirs.flat_map(|holdings| former_holders(holdings))
+    }
+
+    /// All entries of a pseudonym.
+    #[must_use]
+    pub fn with_notes(&self, pseudonym: u128) -> Vec<Holding> {
         match self.whole(pseudonym) {
             Some(Status::BY_DAY) => self.tenures(pseudonym).to_vec(),
             Some(status) => vec![(ALWAYS, status)],
@@ -301,6 +358,13 @@ impl Register {
         let first = (pseudonym >> 64) >> (64 - self.bits);
         usize::try_from(first).unwrap_or(usize::MAX)
     }
+}
+
+fn former_holders(holdings: &[Holding]) -> impl Iterator<Item = u32> {
+    holdings
+        .iter()
+        .filter(|(tenure, _)| *tenure == FORMERLY)
+        .filter_map(|(_, status)| status.holder())
 }
 
 /// A register that is being merged with new entries.

@@ -15,6 +15,7 @@ use jiff::civil::Date;
 use serde::Serialize;
 
 use crate::key::person_of;
+use crate::people::Excluded;
 use vault::batch::{Batch, sweep};
 use vault::compact::Compaction;
 use vault::instance::{Instance, Retention};
@@ -158,16 +159,17 @@ pub(crate) fn remove_excluded(instance: &Instance) -> Result<()> {
     ranges::sweep(instance, Some(&manifest))
 }
 
-/// Writes the tables of a period without its excluded people; returns how many rows went, or `None` if that was done before.
+/// Writes the tables of a period without objectors and children; returns how many rows went, or `None` if that was done before.
 fn compact(
     (vault, batch): (&Vault, &Batch),
     name: &str,
     period: publication::Period,
     record: &mut PeriodRecord,
 ) -> Result<Option<u64>> {
-    let excluded = record.excluded.clone().filter(|it| record.compacted.as_ref() != Some(it));
-    let Some(excluded) = excluded else { return Ok(None) };
-    let gone = vault.table(&excluded)?.persons()?;
+    if record.excluded.is_none() || record.compacted == record.excluded {
+        return Ok(None);
+    }
+    let gone: Vec<u32> = Excluded::read(vault, record)?.to_delete().into_iter().collect();
     let mut compaction = Compaction::new(vault, batch, gone.clone(), name.to_owned(), None);
     compaction.run(record, person_of)?;
     vault::shelf::carry_over(vault, batch, period, record, &gone);

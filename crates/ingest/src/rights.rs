@@ -14,7 +14,7 @@ use serde::Serialize;
 
 use crate::exclusions::{self, MonthObjections};
 use crate::objectors::Objectors;
-use crate::people::{Changes, People, Target};
+use crate::people::{Changes, Excluded, People, Target};
 use crate::pseudonym::Pseudonymiser;
 use crate::register::{ALWAYS, Register, Status};
 use crate::retention::remove_excluded;
@@ -30,7 +30,6 @@ use vault::lock::{VaultLock, WhileRead};
 use vault::manifest::PeriodRecord;
 use vault::requests::{self, Objections};
 pub use vault::requests::{Request, SubjectReceipt};
-use vault::table::Table;
 
 mod copy;
 
@@ -323,7 +322,7 @@ struct Month {
     pseudonymiser: Pseudonymiser,
     record: PeriodRecord,
     register: Register,
-    excluded: Vec<u32>,
+    excluded: Excluded,
 }
 
 impl Month {
@@ -335,8 +334,7 @@ impl Month {
         };
         let record = vault.record(period);
         let register = Register::read(&vault.tables(&record.pseudonyms)?)?;
-        let excluded =
-            vault.tables(&record.excluded)?.first().map_or(Ok(Vec::new()), Table::persons)?;
+        let excluded = Excluded::read(vault, &record)?;
         Ok(Some(Self { pseudonymiser: Pseudonymiser::new(&key), record, register, excluded }))
     }
 
@@ -353,10 +351,12 @@ impl Month {
 
     fn state(&self, id: &SubscriberId<'_>) -> SubjectState {
         let (_, statuses) = self.find(id);
-        let counted = |it: &Status| it.ordinal().is_some_and(|it| !self.excluded.contains(&it));
+        let counted = |it: &Status| it.ordinal().is_some_and(|it| !self.excluded.contains(it));
+        let objected =
+            |it: &Status| it.ordinal().is_some_and(|it| self.excluded.objected.contains(it));
         if statuses.iter().any(counted) {
             SubjectState::Counted
-        } else if statuses.iter().any(|it| *it == Status::OUT || it.ordinal().is_some()) {
+        } else if statuses.iter().any(|it| *it == Status::OUT || objected(it)) {
             SubjectState::LeftOut
         } else if statuses.iter().all(|it| *it == Status::FORETOLD) {
             SubjectState::Unknown

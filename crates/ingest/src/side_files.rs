@@ -8,7 +8,7 @@ use error::{Error, Kind, Result};
 use crate::schema::Class;
 
 /// What becomes of the side files of one batch.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct SideFiles {
     has_urgent_files: bool,
     /// One for each file that was set aside.

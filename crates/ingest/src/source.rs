@@ -20,9 +20,11 @@ use crate::formats::{Packing, is_plain_csv, is_wide};
 use crate::lines::{LineMarks, Mark};
 use crate::mapping::{Mapping, Pattern};
 use crate::name_dates::dates;
+use crate::schema::Class;
 use crate::side_files::SideFiles;
 use crate::store::{Beside, Listed, Object, Stores, is_hidden};
 use error::{Error, Result, io_error};
+use vault::list_history::FileOrigin;
 
 /// A file to load.
 #[derive(Clone, Serialize, Deserialize)]
@@ -94,6 +96,40 @@ impl SourceFile {
         let [date] = dates[..] else { return self.modified };
         let midnight = TimeZone::UTC.to_ambiguous_timestamp(date.into()).compatible();
         midnight.unwrap_or(self.modified)
+    }
+
+    /// Where it can be found again, from any working directory.
+    #[must_use]
+    pub fn address(&self) -> String {
+        let is_local = !self.path.to_string_lossy().contains("://");
+        let path = std::path::absolute(&self.path).ok().filter(|_| is_local);
+        path.as_ref().unwrap_or(&self.path).display().to_string()
+    }
+
+    /// Whether it is a list of customers or cells, and not just some quarantined rows of one.
+    #[must_use]
+    pub fn is_list(&self) -> bool {
+        matches!(self.mapping.class, Class::Customers | Class::Cells) && self.only.is_none()
+    }
+
+    /// What the vault records of it.
+    #[must_use]
+    pub fn origin(&self) -> FileOrigin {
+        FileOrigin {
+            mapping: self.mapping.name.clone(),
+            hash: self.bytes_hash().to_owned(),
+            label: self.label.clone(),
+            path: self.address(),
+        }
+    }
+
+    /// The digest of its mapping's settings, without comments. The limit on invalid rows changes no row.
+    #[must_use]
+    pub fn mapping_digest(&self) -> String {
+        let text = std::fs::read_to_string(&self.mapping.path).unwrap_or_default();
+        let mut keys: toml::Table = text.parse().unwrap_or_default();
+        keys.remove("max_bad_share");
+        blake3::hash(keys.to_string().as_bytes()).to_hex().chars().take(16).collect()
     }
 
     /// The same file under an edited mapping.

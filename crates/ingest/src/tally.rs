@@ -69,12 +69,35 @@ pub struct Tally {
     pub at_home: u64,
     /// Kept events and web records by the number of their day.
     pub by_day: BTreeMap<u8, u64>,
+    /// The days of the rows that the lists of customers and cells kept out.
+    pub lost: LostDays,
     /// The first and the last instant of them, epoch milliseconds.
     pub span: Option<(i64, i64)>,
     /// Kept events and web records by the hour of UTC.
     pub by_hour: [u64; 24],
     /// How long visits lasted: how many seconds by the number of their binary digits.
     pub lasted: BTreeMap<u32, u64>,
+}
+
+/// The days that might have more rows under other lists.
+#[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
+pub struct LostDays {
+    /// Any row came in time, and was not kept.
+    pub any: DaySet,
+    /// No list had its subscriber.
+    pub by_number: DaySet,
+    /// No list placed its cell.
+    pub by_cell: DaySet,
+}
+
+impl LostDays {
+    /// Records a row of a day that came in time.
+    pub fn add(&mut self, day: u8, reason: Reason) {
+        self.any |= 1 << day;
+        self.by_number |= u64::from(reason == Reason::UnknownSubscriber) << day;
+        self.by_cell |=
+            u64::from(reason == Reason::Elsewhere || Reason::PLACELESS.contains(&reason)) << day;
+    }
 }
 
 impl Tally {
@@ -311,6 +334,9 @@ impl Tally {
     /// Adds what became of the rows of another part of the same file.
     pub fn join(&mut self, other: &Self) {
         self.count_in(other);
+        self.lost.any |= other.lost.any;
+        self.lost.by_number |= other.lost.by_number;
+        self.lost.by_cell |= other.lost.by_cell;
         self.missed.join(&other.missed, 0);
         other.by_day.iter().for_each(|(day, rows)| self.add_day(*day, *rows));
         other.span.into_iter().for_each(|it| self.add_span(it));

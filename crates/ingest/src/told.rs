@@ -25,6 +25,8 @@ pub type Word = (u32, Attributes, bool);
 pub struct Corrected {
     /// How many have another gender, age or home.
     pub people: usize,
+    /// How many of them lose a value that was known.
+    pub contradicted: u64,
     /// People with another account, and another gender or age too: they are somebody else, since an unknown day.
     pub replaced: Vec<u32>,
 }
@@ -77,6 +79,7 @@ impl Told {
                     if is_moved && !same {
                         all.replaced.push(*person);
                     } else {
+                        all.contradicted += u64::from(contradicts(now, before));
                         changed.push((*person, now));
                     }
                 }
@@ -119,6 +122,14 @@ impl Told {
         let last = words.partition_point(|it| it.0 <= person).checked_sub(1);
         Ok(last.and_then(|it| words.get(it)).filter(|it| it.0 == person).copied())
     }
+}
+
+/// Whether new attributes do more than fill gaps.
+fn contradicts(now: Attributes, before: Attributes) -> bool {
+    let unknown = Attributes::UNKNOWN;
+    ![now.sector, unknown.sector].contains(&before.sector)
+        || Dimension::attributes()
+            .any(|name| ![now.get(name), unknown.get(name)].contains(&before.get(name)))
 }
 
 /// Ordinals in order over all partitions.

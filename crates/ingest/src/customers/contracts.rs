@@ -10,12 +10,11 @@
 
 use std::collections::BTreeMap;
 
-use super::overlap;
 use super::sim::{Doubt, Role, Sim};
 use crate::calendar::Calendar;
 use crate::key::FIRST_DAY;
 use crate::pseudonym::Mark;
-use crate::register::{ALWAYS, Tenure};
+use crate::register::{ALWAYS, Tenure, overlap};
 
 /// Accounts of one person: each that is joined leads to one with a greater pseudonym, at last to the greatest.
 #[derive(Default)]
@@ -155,6 +154,7 @@ fn one(
         tenure: days,
         role: rows.iter().find(apart).map_or(user.role, |it| it.role),
         opt_out: rows.iter().any(|it| it.opt_out),
+        is_unanswered: rows.iter().any(|it| it.is_unanswered),
         consent: rows.iter().all(|it| it.consent),
         doubt,
         mark: if rows.iter().all(|it| it.mark == user.mark) { user.mark } else { Mark::MIXED },
@@ -205,6 +205,7 @@ mod tests {
             tenure: ALWAYS,
             holder: true,
             opt_out: false,
+            is_unanswered: false,
             consent: true,
             doubt: Doubt::None,
             mark: Mark(3),

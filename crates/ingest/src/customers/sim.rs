@@ -46,6 +46,7 @@ impl Role {
 
 /// One SIM.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::struct_excessive_bools, reason = "the flags of its row")]
 pub struct Sim {
     /// Pseudonym of the account; the SIM's own when it has none.
     pub account: u128,
@@ -65,6 +66,8 @@ pub struct Sim {
     pub holder: bool,
     /// Whether its user objects.
     pub opt_out: bool,
+    /// Whether its row leaves that open.
+    pub is_unanswered: bool,
     /// Whether its user consented to value-added services.
     pub consent: bool,
     /// Why it may not belong to a single person.
@@ -119,7 +122,7 @@ impl Row for Sim {
         out.put_u32(self.attributes.sector);
         out.put_slice(&self.attributes.bins);
         let role = Role::ALL.iter().position(|it| *it == self.role).unwrap_or(Role::ALL.len());
-        let flags = [self.holder, self.opt_out, self.consent];
+        let flags = [self.is_unanswered, self.holder, self.opt_out, self.consent];
         let flags = flags.iter().fold(0, |all, flag| all << 1 | u8::from(*flag));
         let role = u8::try_from(role).unwrap_or(u8::MAX);
         let doubt = Doubt::ALL.iter().position(|it| *it == self.doubt).unwrap_or_default();
@@ -136,7 +139,7 @@ impl Row for Sim {
         let (flags, doubt) = (bytes.get_u8(), bytes.get_u8());
         let doubt = Doubt::ALL.get(usize::from(doubt)).copied().unwrap_or(Doubt::None);
         let role = Role::ALL.get(usize::from(role)).copied().unwrap_or(Role::Unknown);
-        let [holder, opt_out, consent] = [4, 2, 1].map(|it| flags & it != 0);
+        let [is_unanswered, holder, opt_out, consent] = [8, 4, 2, 1].map(|it| flags & it != 0);
         Self {
             account,
             subscriber,
@@ -147,6 +150,7 @@ impl Row for Sim {
             tenure,
             holder,
             opt_out,
+            is_unanswered,
             consent,
             doubt,
             mark: Mark(bytes.get_u32()),
@@ -171,6 +175,7 @@ mod tests {
                 tenure: (32, 62),
                 holder: at % 2 == 0,
                 opt_out: at % 3 == 0,
+                is_unanswered: at % 3 == 1,
                 consent: at % 5 == 0,
                 doubt: Doubt::ALL[usize::from(at) % 4],
                 mark: Mark(0x0102_0304),

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use publication::Period;
 use vault::exclusions::{Entries, Objection};
 
-use crate::people::{Changes, Target};
+use crate::people::{Changes, Excluded, Target};
 use crate::register::{ALWAYS, Register, Status, Tenure};
 
 /// The pseudonyms of those who objected in a month.
@@ -53,8 +53,8 @@ impl<'list> MonthObjections<'list> {
         }
     }
 
-    /// What makes all these objections hold in a month with this register, whose `excluded` persons ascend.
-    pub fn lacking_in(&self, register: &Register, excluded: &[u32]) -> Changes {
+    /// What makes all these objections hold in a month with this register.
+    pub fn lacking_in(&self, register: &Register, excluded: &Excluded) -> Changes {
         let mut changes = Changes::default();
         for (&name, objection) in &*self.by_name {
             let (holders, days) = (register.find(name), (objection.first_day, objection.last_day));
@@ -67,7 +67,7 @@ impl<'list> MonthObjections<'list> {
                 let is_objector = days == ALWAYS
                     || first_day.max(objection.first_day) <= last_day.min(objection.last_day);
                 let is_out =
-                    status.holder().is_some_and(|person| excluded.binary_search(&person).is_ok());
+                    status.holder().is_some_and(|person| excluded.objected.contains(person));
                 is_objector && !status.objected() && !is_out
             };
             if !holders.iter().any(is_lacking) {

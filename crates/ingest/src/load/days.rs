@@ -294,6 +294,8 @@ impl Load<'_> {
         self.check_names(&files, &by_file, &record, report)?;
         self.book.note(doubtful_nights(files.iter().zip(&by_file)));
         self.book.note(super::sites::unstated_minutes(&files, &by_file).into_iter().collect());
+        let sealed = if class == Class::Web { intake.visit } else { intake.presence };
+        self.trace_days(class, sealed, sealer.taken, files.iter().zip(&by_file));
         for (file, tally) in files.iter().zip(by_file) {
             note_further(&mut record, (file, &tally), &report.batch);
             self.book.add(file, tally);
@@ -458,9 +460,12 @@ impl Load<'_> {
     ) -> Result<()> {
         if self.declaration.replaces {
             self.note_replaced(record, &sealed, name, report)?;
-            let batch = report.name();
-            record.further.retain(|it| !sealed.days.contains_key(&it.day.to_string()));
-            record.replaced.extend(sealed.days.keys().map(|it| (it.clone(), batch.clone())));
+            // Late rows and further files still wait for a day that was only read again.
+            if !self.lists.is_rereading {
+                let batch = report.name();
+                record.further.retain(|it| !sealed.days.contains_key(&it.day.to_string()));
+                record.replaced.extend(sealed.days.keys().map(|it| (it.clone(), batch.clone())));
+            }
         } else {
             let (anew, now) =
                 sealed.days.keys().cloned().partition(|it| record.days.contains_key(it));
@@ -484,9 +489,7 @@ fn note_further(record: &mut TableRecord, (file, tally): (&SourceFile, &Tally), 
     if file.only.is_some() {
         record.further.retain(|it| it.hash != file.bytes_hash());
     } else if tally.count(Reason::LateRow) > 0 {
-        let is_local = !file.path.to_string_lossy().contains("://");
-        let path = std::path::absolute(&file.path).ok().filter(|_| is_local);
-        let source = path.as_ref().unwrap_or(&file.path).display().to_string();
+        let source = file.address();
         let mut days = dates(&file.label);
         days.sort();
         days.dedup();

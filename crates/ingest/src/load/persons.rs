@@ -3,10 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use arrow::array::UInt32Array;
+use jiff::Timestamp;
 use jiff::civil::Date;
-use roaring::RoaringTreemap;
+use roaring::{RoaringBitmap, RoaringTreemap};
 
 use super::Load;
+use crate::book::Book;
 use crate::calendar::DaySet;
 use crate::customers::{
     Customers, Exclusions, Folded, Joined, Limits, Refused, Sim, fold_contracts,
@@ -15,7 +17,7 @@ use crate::fields::{events, opt_out, web};
 use crate::holders::{EVERY_DAY, Holders, NewHolders};
 use crate::listed::Listed;
 use crate::network::country_of;
-use crate::people::{Changes, Target};
+use crate::people::{Authority, Changes, Target};
 use crate::postcodes::Postcodes;
 use crate::reason::Reason;
 use crate::register::{ALWAYS, Status};
@@ -25,7 +27,9 @@ use crate::schema::Class;
 use crate::source::SourceFile;
 use crate::spill::{PARTITIONS, SpillPartitions};
 use crate::tally::Tally;
+use crate::told::Told;
 use error::Result;
+use vault::list_history::Effect;
 use vault::people::Attributes;
 use vault::table;
 
@@ -39,6 +43,18 @@ fn too_young(out: &Exclusions, of: u64) -> Option<String> {
         "customers: {young} of {of} are under 18 and were excluded; check that dates of birth are read correctly (`date`), with \
          years such as 1986 or 86"
     ))
+}
+
+/// Takes refused rows back from the tallies of their files, each of which comes with the number of rows before it.
+fn count_refused(refused: Refused, read: &mut [(&SourceFile, u64, Tally)]) {
+    for (reason, rows) in refused {
+        let mut rows = rows.into_iter().peekable();
+        let ends: Vec<u64> = read.iter().skip(1).map(|it| it.1).chain([u64::MAX]).collect();
+        for ((_, before, tally), end) in read.iter_mut().zip(ends) {
+            let own = std::iter::from_fn(|| rows.next_if(|it| *it <= end));
+            tally.refuse(reason, &own.map(|it| it - *before).collect());
+        }
+    }
 }
 
 impl<'door> Load<'door> {
@@ -89,7 +105,8 @@ impl<'door> Load<'door> {
         self.listed.settle();
         if self.record.persons == 0 {
             // The month may have had objections before a restore took it away.
-            let earlier = self.month_objections.lacking_in(&self.people.register, &[]);
+            let earlier =
+                self.month_objections.lacking_in(&self.people.register, &self.people.excluded);
             self.people.apply(earlier, &mut self.record)?;
         }
         Ok(())
@@ -172,6 +189,7 @@ impl<'door> Load<'door> {
         let sims_max = usize::from(first.mapping.accounts.max_sims);
         let (mut by_account, mut joined) =
             (SpillPartitions::new(&spill, "accounts", memory), Joined::default());
+        let mut with_account = RoaringBitmap::new();
         for partition in 0..PARTITIONS {
             let days = &*self.calendar;
             let (sims, folded) =
@@ -182,13 +200,33 @@ impl<'door> Load<'door> {
             self.book.take_back(Class::Customers, Reason::TwoAccounts, two_accounts);
             for sim in sims {
                 self.listed.meet(sim.subscriber);
+                if sim.holder && sim.account != sim.subscriber && sim.exclusion().is_none() {
+                    with_account.extend(
+                        self.people
+                            .register
+                            .find(sim.account)
+                            .iter()
+                            .filter_map(|it| it.1.ordinal()),
+                    );
+                }
                 by_account.put(sim.account, sim)?;
             }
         }
         let names = self.people.register.names_of(self.record.persons);
         let (holders, mut marks) = self.holders()?;
-        let (limits, mut mixed) =
-            (Limits { others: joined.others(), sims_max, names, holders }, Vec::new());
+        let standing = self.lists.customers;
+        let is_overtaken = standing.is_overtaken;
+        let (limits, mut mixed) = (
+            Limits {
+                others: joined.others(),
+                sims_max,
+                names,
+                holders,
+                with_account,
+                is_overtaken,
+            },
+            Vec::new(),
+        );
         let people_before = self.record.people.len();
         let mut arrivals = self.people.arrivals(&self.record, memory);
         let (mut out, mut refused) = (Exclusions::new(), Refused::new());
@@ -214,42 +252,100 @@ impl<'door> Load<'door> {
                 *refused.entry(of).or_default() |= rows;
             }
         }
-        for (reason, rows) in refused {
-            let mut rows = rows.into_iter().peekable();
-            let ends: Vec<u64> = read.iter().skip(1).map(|it| it.1).chain([u64::MAX]).collect();
-            for ((_, before, tally), end) in read.iter_mut().zip(ends) {
-                let own = std::iter::from_fn(|| rows.next_if(|it| *it <= end));
-                tally.refuse(reason, &own.map(|it| it - *before).collect());
-            }
-        }
+        count_refused(refused, &mut read);
         let as_of = read.iter().map(|it| it.0.written()).max();
-        report.warnings.extend(too_young(&out, read.iter().map(|it| it.2.kept).sum()));
+        let mut rows = Tally::default();
         for (file, _, tally) in read {
+            rows.count_in(&tally);
             self.book.add(file, tally);
         }
-        let told = self.people.take_in(arrivals, &mut self.record)?;
-        self.note_doubts(marks, &limits.holders, mixed)?;
-        if as_of < self.record.customers_as_of {
-            report.older_record = true;
-        } else {
-            self.record.customers_as_of = as_of;
-            let name = self.record.batches.len().to_string();
-            let before = &mut self.record.people[..people_before];
-            let corrected = told.correct(before, (self.vault, self.batch, &name))?;
-            report.people.corrected = u32::try_from(corrected.people).unwrap_or(u32::MAX);
-            if !corrected.replaced.is_empty() {
-                report.warnings.push(format!(
-                    "customers: {} numbers now have another account and a holder of another gender or age, so they \
-                     changed hands on an unknown day. Nobody is counted with these numbers this month; map \
-                     start_date, so that each holder is counted on their own days",
-                    corrected.replaced.len()
-                ));
-                let excluded = corrected.replaced;
-                self.people.apply(Changes { excluded, ..Changes::default() }, &mut self.record)?;
-            }
-        }
+        report.warnings.extend(too_young(&out, rows.kept));
+        self.note_extent(arrivals.known_persons(), &rows, &out)?;
         report.sims_excluded = out;
+        let authority = Authority { days: standing.governed, is_overtaken };
+        let told = self.people.take_in(arrivals, authority, &mut self.record)?;
+        self.note_doubts(marks, &limits.holders, mixed)?;
+        self.revise_people(told, people_before, as_of, report)
+    }
+
+    /// Applies what a list that was written `as_of` says of the people in the first `tables`, and weighs its changes.
+    fn revise_people(
+        &mut self,
+        told: Told,
+        tables: usize,
+        as_of: Option<Timestamp>,
+        report: &mut IngestReport,
+    ) -> Result<()> {
+        let standing = self.lists.customers;
+        report.older_record = if standing.dating.is_some() {
+            standing.is_older
+        } else {
+            as_of < self.record.customers_as_of
+        };
+        let mut contradicted = 0;
+        if !report.older_record {
+            self.record.customers_as_of = as_of;
+            contradicted = self.correct_people(told, tables, report)?;
+        }
+        self.weigh_customers(contradicted, report);
+        self.outdate_by_customers();
         Ok(())
+    }
+
+    /// Records whether the newest list is whole: whether it names nine in ten of the people who were counted.
+    fn note_extent(&mut self, named: u64, rows: &Tally, out: &Exclusions) -> Result<()> {
+        if self.lists.customers.is_overtaken {
+            return Ok(());
+        }
+        let counted =
+            u64::from(self.record.customers()).saturating_sub(self.people.excluded.all().len());
+        if 10 * named < 9 * counted {
+            self.lists.note_effect(Class::Customers, Effect::Part);
+            return Ok(());
+        }
+        self.weigh_gaps(rows, out)
+    }
+
+    /// Gives the people of the first `tables` their new attributes; returns how many lose a known value.
+    fn correct_people(
+        &mut self,
+        told: Told,
+        tables: usize,
+        report: &mut IngestReport,
+    ) -> Result<u64> {
+        let name = self.record.batches.len().to_string();
+        let corrected =
+            told.correct(&mut self.record.people[..tables], (self.vault, self.batch, &name))?;
+        report.people.corrected = u32::try_from(corrected.people).unwrap_or(u32::MAX);
+        if !corrected.replaced.is_empty() {
+            report.warnings.push(format!(
+                "customers: {} numbers now have another account and a holder of another gender or age, so they \
+                 changed hands on an unknown day. Nobody is counted with these numbers this month; map \
+                 start_date, so that each holder is counted on their own days",
+                corrected.replaced.len()
+            ));
+            self.people.excluded.suspended.extend(corrected.replaced);
+        }
+        Ok(corrected.contradicted)
+    }
+
+    /// Takes the objections of customer files that are not loaded.
+    pub(super) fn objections_of_customers(&mut self, postcodes: &Postcodes) -> Result<()> {
+        let (mut names, mut book) = (Vec::new(), Book::default());
+        for file in &std::mem::take(&mut self.lists.objections_only) {
+            let tally = self.read("objections", file, |load, chunk, tally| {
+                let reader = load.customer_reader(postcodes);
+                let readable =
+                    chunk.numbered().filter_map(|(row, number)| tally.add(number, Ok(row)));
+                let rows = readable.chain(chunk.refused());
+                names.extend(rows.flat_map(|row| reader.new_objection(chunk, row, &file.mapping)));
+                Ok(())
+            })?;
+            book.add(file, tally);
+        }
+        // In a file that cannot be read, another column may stand in the place of the objections.
+        book.check_shares()?;
+        self.leave_out(names)
     }
 
     /// What is known of the holders, and the writer of what this batch adds.
@@ -270,9 +366,9 @@ impl<'door> Load<'door> {
         let mut doubts = self.people.moved.left.clone();
         doubts.extend(mixed.into_iter().map(|it| (it, EVERY_DAY)));
         // Nothing is stored again about somebody who was erased, and has lost the mark with the rows.
-        for person in self.people.excluded().iter().filter(|it| known.mark(**it).is_none()) {
-            doubts.remove(person);
-        }
+        doubts.retain(|person, _| {
+            !self.people.excluded.contains(*person) || known.mark(*person).is_some()
+        });
         let is_new = |(person, days): &(u32, DaySet)| days & !known.doubt(*person) != 0;
         new.doubt(doubts.into_iter().filter(is_new))?;
         self.record.holders.extend(new.finish()?);
@@ -300,9 +396,7 @@ impl<'door> Load<'door> {
     /// `F10` when a table of a day is damaged.
     pub(super) fn moved(&self) -> Result<Vec<String>> {
         let mut left = self.people.moved.left.clone();
-        for person in self.people.excluded() {
-            left.remove(person);
-        }
+        left.retain(|person, _| !self.people.excluded.contains(*person));
         let wanted = left.values().fold(0, |all, days| all | days);
         let (mut persons, mut days) = (BTreeSet::<u32>::new(), BTreeSet::new());
         for (number, date) in self.calendar.days().filter(|it| wanted >> it.0 & 1 == 1) {
@@ -327,13 +421,15 @@ impl<'door> Load<'door> {
             let [first, last] =
                 [days.first(), days.last()].map(|it| it.map_or_else(String::new, Date::to_string));
             let range = if first == last { first } else { format!("{first}..{last}") };
-            format!("reload these days from their files: quorate ingest --replace {range} SOURCE")
+            format!(
+                "these days are read again; if their files have moved: quorate ingest --replace {range} SOURCE"
+            )
         };
         let mut told = Vec::new();
         if !persons.is_empty() {
             told.push(format!(
                 "customers: {} people have rows on loaded days when, according to this record, one of their numbers \
-                 belonged to somebody else or to nobody; the rows count for them until you {}",
+                 belonged to somebody else or to nobody; the rows count for them until {}",
                 persons.len(),
                 remedy(&days)
             ));
@@ -343,7 +439,7 @@ impl<'door> Load<'door> {
         if !came.is_empty() {
             told.push(format!(
                 "customers: {} numbers were excluded when earlier days were loaded, but now belong to people who \
-                 are counted; their rows for these days are missing until you {}",
+                 are counted; their rows for these days are missing until {}",
                 self.people.moved.numbers,
                 remedy(&came)
             ));
@@ -356,6 +452,7 @@ impl<'door> Load<'door> {
             ids: &self.ids,
             pseudonymiser: &self.pseudonymiser,
             register: &self.people.register,
+            excluded: &self.people.excluded,
             postcodes,
             objectors: &self.objectors,
             period: self.period,

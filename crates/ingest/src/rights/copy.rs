@@ -186,8 +186,8 @@ impl<'month> Records<'month> {
             let (mark, doubt) = (self.holders.mark(person), self.holders.doubt(person));
             let doubted = self.calendar.days().filter(|it| doubt >> it.0 & 1 == 1);
             // A person without a mark may have been excluded because the number changed hands.
-            let is_mixed = doubt == EVERY_DAY
-                || mark.is_none() && self.month.excluded.binary_search(&person).is_ok();
+            let is_mixed =
+                doubt == EVERY_DAY || mark.is_none() && self.month.excluded.contains(person);
             let is_one = mark.map_or_else(|| self.has_one_account(person, number), Mark::is_proof);
             Ok(Holder {
                 period: self.period,

@@ -94,6 +94,8 @@ pub struct DaySources {
     pub outdated: u64,
     /// Those of them whose figures would be wrong, so that releases wait.
     pub held_back: u64,
+    /// The days on which the operator has accepted the turnover of ids.
+    pub ids_accepted: u64,
 }
 
 /// A file of events or web records.
