@@ -8,7 +8,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::letters::as_heading;
 use crate::mapping::ContractMode;
-use crate::rows::{column_name, column_names};
+use crate::rows::{column_name, column_names, raw_column_names};
+use crate::schema::Class;
 use crate::side_files::SideFiles;
 use crate::source::SourceFile;
 use error::Code;
@@ -30,7 +31,9 @@ pub fn hold(
     let mut set_aside = Vec::new();
     for file in &mut *files {
         let names = column_names(file)?;
-        if let Some(with_bytes) = file.mapping.with_present_bytes(&names) {
+        if file.mapping.class == Class::Web
+            && let Some(with_bytes) = file.mapping.with_present_bytes(&raw_column_names(file)?)
+        {
             file.mapping = with_bytes;
         }
         let mapping = &file.mapping;

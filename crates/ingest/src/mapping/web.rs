@@ -8,6 +8,7 @@ use publication::LogLack;
 use serde::Deserialize;
 
 use super::{Mapping, wrong};
+use crate::letters::as_heading;
 use crate::reason::Reason;
 
 /// A public list of sites stored next to the mapping.
@@ -169,7 +170,7 @@ impl Mapping {
         // The files of a table may call a column otherwise than the table does.
         let [_, names_in_files] = &self.origin.beside;
         let in_file = names_in_files.get(name).unwrap_or(name);
-        let found = columns.iter().find(|column| column.eq_ignore_ascii_case(in_file))?;
+        let found = columns.iter().find(|column| as_heading(column) == as_heading(in_file))?;
         let name_bytes = |keys: &mut toml::Table| {
             if let Some(mapped) = keys.get_mut("columns").and_then(toml::Value::as_table_mut) {
                 mapped.insert(

@@ -372,7 +372,8 @@ impl<'mapping> Reading<'mapping> {
             _ => None,
         });
         let zone = self.zone();
-        clocks.into_iter().any(|it| shown_in(&zone, it).is_none())
+        // The last day of the calendar has no instant either, since it lies beyond their range.
+        clocks.into_iter().any(|it| it.year() < Date::MAX.year() && shown_in(&zone, it).is_none())
     }
 
     /// The same, the given number of days later.

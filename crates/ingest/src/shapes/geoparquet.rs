@@ -9,7 +9,10 @@ use arrow::array::{Array, AsArray};
 use arrow::compute::cast;
 use arrow::datatypes::DataType;
 use geozero::{FeatureProcessor, GeozeroGeometry};
-use parquet::arrow::arrow_reader::{ArrowReaderOptions, ParquetRecordBatchReaderBuilder};
+use parquet::arrow::ProjectionMask;
+use parquet::arrow::arrow_reader::{
+    ArrowReaderOptions, ParquetRecordBatchReader, ParquetRecordBatchReaderBuilder,
+};
 use serde_json::Value;
 
 use super::Features;
@@ -18,6 +21,9 @@ use crate::rows::depth::is_too_deep;
 
 /// 4 MB of a footer hold its schema, which comes first.
 const SCHEMA_BYTES: u32 = 4_000_000;
+
+/// 64 MB are decoded at a time, unless one row has more.
+const BATCH_BYTES: u64 = 64_000_000;
 
 /// Whether a file is GeoParquet.
 pub fn is_one(path: &Path) -> bool {
@@ -41,13 +47,13 @@ pub fn read(path: &Path) -> Parsed<Layer> {
         if bytes.fold(0, u64::saturating_add) > BYTES_MOST {
             return Err(TOO_LARGE.into());
         }
+        check_decoded_size(path)?;
         let mut read = Features::default();
-        for batch in table.build()? {
+        for batch in batches(table)? {
             let batch = batch?;
             let shapes = batch.column_by_name(name).and_then(|it| it.as_binary_opt::<i32>());
             let columns = batch.schema_ref().fields().iter().zip(batch.columns());
-            let fields =
-                columns.filter(|(field, _)| field.name() != name && !field.data_type().is_nested());
+            let fields = columns.filter(|(field, _)| field.name() != name);
             let fields: Vec<_> = fields
                 .filter_map(|(field, values)| {
                     Some((field.name(), cast(values, &DataType::Utf8).ok()?))
@@ -69,6 +75,33 @@ pub fn read(path: &Path) -> Parsed<Layer> {
         }
         Ok((read.all, system(&column["crs"])))
     })
+}
+
+/// Refuses a file that is too large once it is decoded, before any feature is kept: a dictionary stores a value once,
+/// however many rows have it.
+fn check_decoded_size(path: &Path) -> Parsed {
+    let mut bytes = 0;
+    for batch in batches(open(path)?.0)? {
+        for values in batch?.columns() {
+            bytes += u64::try_from(values.to_data().get_slice_memory_size()?)?;
+        }
+        if bytes > BYTES_MOST {
+            return Err(TOO_LARGE.into());
+        }
+    }
+    Ok(())
+}
+
+/// The columns that are not nested. No row of these is larger than its encoded row group, which bounds a batch.
+fn batches(table: ParquetRecordBatchReaderBuilder<File>) -> Parsed<ParquetRecordBatchReader> {
+    let groups = table.metadata().row_groups().iter();
+    let largest = groups.map(|group| group.total_byte_size().unsigned_abs()).fold(1, u64::max);
+    let rows = usize::try_from((BATCH_BYTES / largest).clamp(1, 1_024))?;
+    let fields = table.schema().fields().iter().enumerate();
+    let flat =
+        fields.filter(|(_, field)| !field.data_type().is_nested()).map(|(position, _)| position);
+    let flat = ProjectionMask::roots(table.parquet_schema(), flat);
+    Ok(table.with_projection(flat).with_batch_size(rows).build()?)
 }
 
 /// The code of a system in PROJJSON, or the well-known text that early versions of the format have.
