@@ -20,7 +20,7 @@ use town::{DISTRICTS, MASTS, MONTHS, SITES, Town, ids_of};
 const STEPS: usize = 20;
 
 /// A seed whose sequence has each kind of step where it matters, as a restore after an erasure.
-const SAMPLE: u64 = 1;
+const SAMPLE: u64 = 315_814;
 
 #[test]
 fn no_sequence_of_steps_counts_the_excluded_changes_a_repeat_or_shows_what_is_closed() {
@@ -118,9 +118,7 @@ impl Life {
             }
             Step::NarrowToOneDistrict => {
                 let areas = format!("areas = [\"{}\"]", DISTRICTS[0]);
-                town.edit("data/agreements/shop.toml", |terms| {
-                    terms.replace("areas = \"all\"", &areas)
-                });
+                town.edit("data/agreements/shop.toml", |terms| terms.replace("areas = []", &areas));
                 model.folder.has_one_district = true;
                 self.refresh_mirror();
             }
