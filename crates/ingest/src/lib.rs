@@ -86,6 +86,7 @@ mod store;
 mod subscriber_id;
 mod tally;
 mod told;
+mod turnover;
 mod unreadable;
 mod versions;
 mod wire;

@@ -54,6 +54,7 @@ mod days;
 mod guests;
 mod hold;
 mod homes;
+mod lasting_ids;
 mod masts;
 mod outages;
 mod outdated;
@@ -307,6 +308,7 @@ impl<'door> Load<'door> {
                 report.refused = report.refused.take().or(refused);
             }
         }
+        self.check_ids_last(files, &intake.guests, report)?;
         let taken: Vec<SourceFile> = files
             .iter()
             .filter(|it| !self.set_aside.contains(&it.mapping.class))

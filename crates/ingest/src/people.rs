@@ -240,11 +240,11 @@ pub struct Arrivals<'batch> {
 }
 
 impl Arrivals<'_> {
-    /// How many persons of earlier batches the changes name.
+    /// The persons of earlier batches whom the changes name.
     #[must_use]
-    pub fn known_persons(&self) -> u64 {
+    pub fn known_persons(&self) -> RoaringBitmap {
         let Verdicts { confirmed, displaced, suspended, children } = &self.verdicts;
-        (confirmed | displaced | suspended | children).len()
+        confirmed | displaced | suspended | children
     }
 
     /// Gives fresh persons their ordinals, which it returns, and records what points at them.

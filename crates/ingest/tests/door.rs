@@ -26,6 +26,7 @@ mod door {
     mod identity;
     mod infer;
     mod keys;
+    mod lasting_ids;
     mod layouts;
     mod locality;
     mod mapping;

@@ -184,7 +184,7 @@ impl<'door> Load<'door> {
             read.push((file, rows_before, tally));
             rows_before += rows;
         }
-        let Some((first, ..)) = read.first() else { return Ok(()) };
+        let Some(&(first, ..)) = read.first() else { return Ok(()) };
         self.leave_out(objecting)?;
         let sims_max = usize::from(first.mapping.accounts.max_sims);
         let (mut by_account, mut joined) =
@@ -260,10 +260,12 @@ impl<'door> Load<'door> {
             self.book.add(file, tally);
         }
         report.warnings.extend(too_young(&out, rows.kept));
-        self.note_extent(arrivals.known_persons(), &rows, &out)?;
+        let named = arrivals.known_persons();
+        self.note_extent(named.len(), &rows, &out)?;
         report.sims_excluded = out;
         let authority = Authority { days: standing.governed, is_overtaken };
         let told = self.people.take_in(arrivals, authority, &mut self.record)?;
+        self.check_customer_ids_last(first, &named, report)?;
         self.note_doubts(marks, &limits.holders, mixed)?;
         self.revise_people(told, people_before, as_of, report)
     }
