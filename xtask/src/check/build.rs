@@ -69,6 +69,8 @@ pub(super) fn programs(
             return Err("the workspace does not compile".into());
         }
     }
+    programs.sort();
+    programs.dedup();
     Ok(programs)
 }
 

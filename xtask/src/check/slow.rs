@@ -24,7 +24,7 @@ const STEPS: &[Step] = &[
     Step {
         name: "large-groups",
         title: "Complementary suppression of the residents of the whole country",
-        command: "test --workspace --lib -- --ignored large_groups_are_published",
+        command: "test --workspace --bin xtask --lib -- --ignored large_groups_are_published",
     },
     Step {
         name: "cases",
@@ -44,12 +44,12 @@ const STEPS: &[Step] = &[
     Step {
         name: "nightly",
         title: "A nightly run killed at each call that commits something",
-        command: "test --workspace --test command_line -- --ignored --nocapture nightly::",
+        command: "test --workspace --bin xtask --test command_line -- --ignored --nocapture nightly::",
     },
     Step {
         name: "quarter",
         title: "A seeded quarter of nights, in which a person is needed only for decisions",
-        command: "test --workspace --bin quorate -- --ignored --nocapture nightly::tests::quarter",
+        command: "test --workspace --bin xtask --bin quorate -- --ignored --nocapture nightly::tests::quarter",
     },
     Step {
         name: "rehearsal",
@@ -59,27 +59,27 @@ const STEPS: &[Step] = &[
     Step {
         name: "cluster",
         title: "A load, a release and a question on a cluster, under a hundred schedules of faults",
-        command: "test --workspace --test command_line -- --ignored --nocapture cluster::",
+        command: "test --workspace --bin xtask --test command_line -- --ignored --nocapture cluster::",
     },
     Step {
         name: "roles",
         title: "Every role on every command, protocol and page, after generated decisions",
-        command: "test --workspace --test command_line -- --ignored --nocapture roles::",
+        command: "test --workspace --bin xtask --test command_line -- --ignored --nocapture roles::",
     },
     Step {
         name: "protocols",
         title: "Every file of statements over every protocol",
-        command: "--config env.QUORATE_ALL_CASES='1' test --workspace --test wires -- files::",
+        command: "--config env.QUORATE_ALL_CASES='1' test --workspace --bin xtask --test wires -- files::",
     },
     Step {
         name: "month",
         title: "A month's reserve, asked for until it refuses",
-        command: "test --workspace --test questions -- --ignored within::",
+        command: "test --workspace --bin xtask --test questions -- --ignored within::",
     },
     Step {
         name: "reuse",
         title: "Walks of questions over each view, in which different rows never share an answer",
-        command: "test --workspace --test questions -- --ignored reuse::",
+        command: "test --workspace --bin xtask --test questions -- --ignored reuse::",
     },
     Step {
         name: "questions",
@@ -89,12 +89,12 @@ const STEPS: &[Step] = &[
     Step {
         name: "attacks",
         title: "The mechanism games at full size, against the figures of independent implementations",
-        command: "test --workspace --lib -- --ignored --nocapture acceptance:: query_search::",
+        command: "test --workspace --bin xtask --lib -- --ignored --nocapture acceptance:: query_search::",
     },
     Step {
         name: "manuals",
         title: "The commands of the manuals that build optimised programs or run all attacks",
-        command: "test --workspace --test tutorials -- --ignored",
+        command: "test --workspace --bin xtask --test tutorials -- --ignored",
     },
     Step {
         name: "packages",
@@ -138,7 +138,7 @@ const STEPS: &[Step] = &[
 const ORDINARY: &[Step] = &[Step {
     name: "postgresql",
     title: "The tests of the protocols with private PostgreSQL instances",
-    command: "--config env.QUORATE_WIRES='postgresql' test --workspace --test wires",
+    command: "--config env.QUORATE_WIRES='postgresql' test --workspace --bin xtask --test wires",
 }];
 
 /// The names of all steps, in order.
@@ -158,7 +158,7 @@ impl Step {
     #[expect(clippy::print_stdout, reason = "a task tells what it does")]
     fn run(&self, root: &Path, summary: &mut Summary) -> Outcome {
         let (output, input) = std::io::pipe()?;
-        // Tests come from the check's build.
+        // Tests come from the check's build; `targets.rs` says why each command names xtask.
         let is_test = self.command.split(' ').any(|word| word == "test");
         let mut child = if is_test { linting(root) } else { cargo(root) }
             .args(self.command.split(' '))

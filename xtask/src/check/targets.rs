@@ -106,7 +106,9 @@ impl Workspace {
             libraries.extend(self.without_library.iter().map(|name| format!("--package={name}")));
         }
         let command = |(scope, selected): (&str, Vec<String>)| {
-            let start = ["test", "--no-run", scope].map(str::to_owned);
+            // A library that macros use is compiled in another way if a program of the same build uses it too. Only
+            // xtask does so with `unicode-ident`, on which nearly everything depends.
+            let start = ["test", "--no-run", "--bin=xtask", scope].map(str::to_owned);
             (!selected.is_empty()).then(|| start.into_iter().chain(selected).collect())
         };
         [("--lib", libraries), ("--workspace", others)].into_iter().filter_map(command).collect()
