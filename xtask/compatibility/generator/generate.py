@@ -12,28 +12,33 @@ from syntax import Syntax
 from uses import uses
 
 
+def record(file: Path, lines: list[str]) -> None:
+    """Writes a crate's uses, and keeps those of earlier releases: rustdoc omits what has moved into a hidden module."""
+    current = set(lines)
+    earlier = [line for line in file.read_text().splitlines() if line not in current] if file.exists() else []
+    file.write_text("\n".join(lines + earlier) + "\n")
+
+
 def write(crates: dict[str, Json], module: Path) -> None:
     """Writes a module with a file for each crate."""
     paths = Paths(crates)
-    module.mkdir()
+    module.mkdir(exist_ok=True)
     for crate, offered in paths.offered.items():
         lines = [f"//! The released interface of `{crate}`. Generated; never edit it.", "", "use crate::{any, typed};"]
         for path, item in offered:
             lines += ["", f"use {path} as _;"]
             if item:
                 lines += [f"const _: () = {{ {it} }};" for it in uses(Syntax(paths, item.crate), path, item)]
-        (module / f"{crate}.rs").write_text("\n".join(lines) + "\n")
+        record(module / f"{crate}.rs", lines)
     modules = "".join(f"mod {it};\n" for it in sorted(crates))
-    module.with_suffix(".rs").write_text(f"//! The crates of one release. Generated; never edit it.\n\n{modules}")
+    module.with_suffix(".rs").write_text(f"//! The crates of all releases. Generated; never edit it.\n\n{modules}")
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("built", type=Path, help="the libraries of a build of this version: target/debug/deps")
-    parser.add_argument("module", type=Path, help="the folder to make: xtask/compatibility/src/release_NAME")
+    parser.add_argument("module", type=Path, help="the record to extend: xtask/compatibility/src/released")
     arguments = parser.parse_args()
-    if arguments.module.exists():
-        parser.error(f"{arguments.module} exists; the record of a release is written once")
     workspace = Workspace(arguments.built)
     write({it["name"].removeprefix("quorate-"): workspace.describe(it) for it in workspace.shipped}, arguments.module)
 

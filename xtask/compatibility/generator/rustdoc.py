@@ -15,7 +15,7 @@ Json = Any
 # The version of rustdoc's JSON that the generator understands, that of Rust 1.95.
 FORMAT_VERSION = 57
 
-NOT_SHIPPED = {"quorate-compatibility", "quorate-peers", "quorate-testkit"}
+NOT_SHIPPED = {"quorate-compatibility", "quorate-peers", "quorate-rehearsal", "quorate-testkit"}
 
 
 def output(*command: str | Path) -> str:

@@ -2,12 +2,12 @@
 //!
 //! If it fails, a change broke docs/compatibility.md. Leave the generated files alone, and keep the item: re-export what
 //! moved, add a function beside one whose arguments must change, and put new fields or variants into a new type.
-//! `generator/generate.py` writes the module of a release.
+//! `generator/generate.py` adds a release to the record.
 
 #![allow(warnings, clippy::all, reason = "generated code that is never called")]
 
 #[rustfmt::skip]
-mod release_deb6cd6b;
+mod released;
 
 /// A value of whichever type is wanted.
 const fn any<T>() -> T {

@@ -1,4 +1,4 @@
-//! The crates of one release. Generated; never edit it.
+//! The crates of all releases. Generated; never edit it.
 
 mod access;
 mod allocator;

@@ -8,12 +8,13 @@ use serde_json::Value;
 use super::World;
 use super::surface::keys;
 
-/// The first three hold statements `q1.sql`, … with what that version printed for them.
-pub const ARCHIVES: [&str; 4] = ["6ff8d8f", "684ce8d6", "deb6cd6b", "684ce8d6-mixed-days"];
+/// The first four hold statements `q1.sql`, … with what that version printed for them.
+pub const ARCHIVES: [&str; 5] =
+    ["6ff8d8f", "684ce8d6", "deb6cd6b", "968d546e", "684ce8d6-mixed-days"];
 
 #[test]
 fn answers_and_releases_of_released_versions_are_repeated_for_nothing() {
-    for (archive, statements) in ARCHIVES.into_iter().zip([2, 4, 6]) {
+    for (archive, statements) in ARCHIVES.into_iter().zip([2, 4, 6, 6]) {
         let world = World::older(archive);
         world.data(&["upgrade"]);
         let spent = world.spent();

@@ -25,6 +25,7 @@ const STORIES: &[(&str, &str)] = &[
     ("governed", "deb6cd6b"),
     ("unattended", "deb6cd6b"),
     ("clustered", "deb6cd6b"),
+    ("listed", "968d546e"),
 ];
 
 /// The commands that no story runs.
@@ -156,7 +157,7 @@ fn json(world: &World, arguments: &[&str]) -> Value {
 }
 
 fn of_program(all: &mut Surface) {
-    let worlds = ["684ce8d6", "deb6cd6b"].map(World::older);
+    let worlds = ["684ce8d6", "deb6cd6b", "968d546e"].map(World::older);
     let sql = "SELECT table_schema || '.' || table_name AS t, column_name AS c FROM information_schema.columns";
     for world in &worlds {
         json(world, &["upgrade"]);
@@ -165,7 +166,7 @@ fn of_program(all: &mut Surface) {
             all.entry(format!("columns of {table}")).or_default().insert(column.to_owned());
         }
     }
-    let [world, _] = worlds;
+    let [world, ..] = worlds;
     json(&world, &["user", "add", "ada", "--role", "engineer"]);
     all.insert("settings".to_owned(), properties(&json(&world, &["config", "schema"])));
     assert!(program(&world).args(["man", "../man"]).output().unwrap().status.success());

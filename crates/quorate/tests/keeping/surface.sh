@@ -238,4 +238,16 @@ clustered() {
     json cluster revoke --yes
 }
 
+# Sensitive places, sites and an event, in the folder of 968d546e.
+listed() {
+    quietly upgrade
+    json event --districts HX1,HX2,HX3 --day 2026-10-02 --ordinary-day 2026-10-01 --hours 19-22 --within 200
+    json sensitive add 53.72,-1.86 --radius 100
+    json sensitive list
+    json sensitive remove 53.72,-1.86
+    printf 'site,category,sensitive\nshop.example,Shopping,false\n' > ../sites.csv
+    json sites add ../sites.csv
+    for command in update list export; do json sites $command; done
+}
+
 "$2"

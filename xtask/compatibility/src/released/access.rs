@@ -44,6 +44,8 @@ const _: () = { fn implements(it: access::Act) -> impl Clone + Copy + Eq + Ord +
 use access::Agreement as _;
 const _: () = { fn fields(it: &access::Agreement) { let _: &[access::Name] = typed(&it.partner); let _: &[Vec<String>] = typed(&it.purposes); let _: &[Vec<String>] = typed(&it.products); let _: &[bool] = typed(&it.questions); let _: &[Vec<String>] = typed(&it.areas); let _: &[access::Periods] = typed(&it.periods); let _: &[access::Share] = typed(&it.share); let _: &[jiff::civil::Date] = typed(&it.expires); let _: &[bool] = typed(&it.authority); let _: &[access::Terms] = typed(&it.terms); let _: &[Vec<access::Agreement>] = typed(&it.chain); let _: &[String] = typed(&it.text); } };
 const _: () = { fn literal() -> access::Agreement { access::Agreement { partner: any(), purposes: any(), products: any(), questions: any(), areas: any(), periods: any(), share: any(), expires: any(), authority: any(), terms: any(), chain: any(), text: any() } } };
+const _: () = { fn calls(a0: &access::Agreement) -> bool { <access::Agreement>::adds_clients(a0) } };
+const _: () = { fn calls(a0: &access::Agreement) -> Option<String> { <access::Agreement>::client_title(a0) } };
 const _: () = { fn calls(a0: &std::path::Path, a1: &str) -> access::Result<access::Agreement> { <access::Agreement>::read(a0, a1) } };
 const _: () = { const fn calls(a0: &access::Agreement) -> &'static str { <access::Agreement>::class(a0) } };
 const _: () = { fn calls(a0: &access::Agreement) -> String { <access::Agreement>::digest(a0) } };
@@ -70,6 +72,7 @@ const _: () = { fn fields(it: &access::Draft) { let _: &[Vec<String>] = typed(&i
 const _: () = { fn literal() -> access::Draft { access::Draft { purposes: any(), products: any(), areas: any(), from: any(), to: any(), share: any(), expires: any(), authority: any(), kind: any(), contact: any(), identification: any(), licence: any(), twin_evaluated: any() } } };
 const _: () = { const fn calls(a0: Vec<String>, a1: String, a2: jiff::civil::Date) -> access::Draft { <access::Draft>::new(a0, a1, a2) } };
 const _: () = { fn calls(a0: &access::Draft, a1: &str) -> access::Result<access::Agreement> { <access::Draft>::agreement(a0, a1) } };
+const _: () = { fn calls(a0: &access::Draft, a1: &str) -> access::Result<access::Agreement> { <access::Draft>::agreement_of_reseller(a0, a1) } };
 const _: () = { fn implements(it: access::Draft) -> impl Clone + Send + Sync + std::fmt::Debug { it } };
 
 use access::Event as _;

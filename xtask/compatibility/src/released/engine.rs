@@ -530,6 +530,9 @@ const _: () = { fn is_same(_: &engine::product::Product) { let _: std::marker::P
 use engine::product::WIDE as _;
 const _: () = { fn reads() { let _: &[std::num::NonZeroU64] = typed(&engine::product::WIDE); } };
 
+use engine::product::all as _;
+const _: () = { fn calls() -> impl Iterator<Item = &'static planning::product::Product> + Clone { engine::product::all() } };
+
 use engine::product::edit as _;
 
 use engine::product::edit::Change as _;
@@ -880,10 +883,6 @@ const _: () = { fn calls<'this>(a0: &'this engine::run::Life, a1: &str) -> Optio
 const _: () = { fn implements(it: engine::run::Life) -> impl Clone + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { it } };
 
 use engine::run::Months as _;
-const _: () = { fn fields(it: &engine::run::Months) { let _: &[publication::Period] = typed(&it.from); let _: &[Option<publication::Period>] = typed(&it.to); } };
-const _: () = { fn literal() -> engine::run::Months { engine::run::Months { from: any(), to: any() } } };
-const _: () = { fn calls(a0: engine::run::Months, a1: publication::Period) -> bool { <engine::run::Months>::contains(a0, a1) } };
-const _: () = { fn implements(it: engine::run::Months) -> impl Clone + Copy + Eq + Ord + PartialEq + PartialOrd + Send + Sync + std::fmt::Debug { it } };
 
 use engine::run::Nominee as _;
 const _: () = { fn fields(it: &engine::run::Nominee) { let _: &[String] = typed(&it.officer); let _: &[String] = typed(&it.key); let _: &[usize] = typed(&it.missing); let _: &[String] = typed(&it.due); } };
@@ -897,7 +896,6 @@ const _: () = { fn literal() -> engine::run::Notice { engine::run::Notice { entr
 const _: () = { fn implements(it: engine::run::Notice) -> impl Clone + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug + std::fmt::Display { it } };
 
 use engine::run::OWN_PRODUCT as _;
-const _: () = { fn reads() { let _: &[&'static str] = typed(&engine::run::OWN_PRODUCT); } };
 
 use engine::run::Outcome as _;
 const _: () = { fn fields(it: &engine::run::Outcome) { let _: &[publication::Publication] = typed(&it.publication); let _: &[Option<privacy::Budget>] = typed(&it.charged); let _: &[Option<String>] = typed(&it.unweighted); let _: &[bool] = typed(&it.held); } };
@@ -906,26 +904,10 @@ const _: () = { const fn calls(a0: &engine::run::Outcome) -> bool { <engine::run
 const _: () = { fn implements(it: engine::run::Outcome) -> impl Clone + Send + Sync + std::fmt::Debug { it } };
 
 use engine::run::Partner as _;
-const _: () = { fn fields(it: &engine::run::Partner) { let _: &[String] = typed(&it.name); let _: &[Option<privacy::Budget>] = typed(&it.allowance); let _: &[Option<engine::run::Months>] = typed(&it.months); let _: &[Option<engine::run::Places>] = typed(&it.places); let _: &[Option<String>] = typed(&it.authority); let _: &[engine::run::Who] = typed(&it.who); } };
-const _: () = { fn literal() -> engine::run::Partner { engine::run::Partner { name: any(), allowance: any(), months: any(), places: any(), authority: any(), who: any() } } };
-const _: () = { fn calls() -> engine::run::Partner { <engine::run::Partner>::operator() } };
-const _: () = { fn calls() -> engine::run::Partner { <engine::run::Partner>::nobody() } };
-const _: () = { fn calls(a0: &vault::instance::Instance, a1: &planning::policy::Policy, a2: engine::run::Party) -> error::Result<engine::run::Partner> { <engine::run::Partner>::of(a0, a1, a2) } };
-const _: () = { fn calls(a0: &planning::policy::Policy, a1: &access::Agreement) -> error::Result<engine::run::Partner> { <engine::run::Partner>::under(a0, a1) } };
-const _: () = { fn calls(a0: &engine::run::Partner, a1: &reference::OwnZone, a2: &reference::Geography) -> bool { <engine::run::Partner>::sees(a0, a1, a2) } };
-const _: () = { fn implements(it: engine::run::Partner) -> impl Clone + Eq + PartialEq + Send + Sync + std::fmt::Debug { it } };
 
 use engine::run::Party as _;
-const _: () = { fn fields(it: &engine::run::Party) { let _: &[access::Role] = typed(&it.role); let _: &[Option<access::Name>] = typed(&it.partner); let _: &[String] = typed(&it.purpose); let _: &[bool] = typed(&it.questions); } };
-const _: () = { fn literal() -> engine::run::Party { engine::run::Party { role: any(), partner: any(), purpose: any(), questions: any() } } };
-const _: () = { const fn calls(a0: access::Name) -> engine::run::Party { <engine::run::Party>::buyer(a0) } };
-const _: () = { fn implements(it: engine::run::Party) -> impl Clone + Eq + PartialEq + Send + Sync + std::fmt::Debug { it } };
 
 use engine::run::Places as _;
-const _: () = { fn calls(a0: &reference::Geography, a1: &[String]) -> error::Result<engine::run::Places> { <engine::run::Places>::new(a0, a1) } };
-const _: () = { fn calls<'this>(a0: &'this engine::run::Places) -> &'this [String] { <engine::run::Places>::codes(a0) } };
-const _: () = { fn calls(a0: &engine::run::Places, a1: publication::model::Dimension, a2: &str) -> bool { <engine::run::Places>::hold(a0, a1, a2) } };
-const _: () = { fn implements(it: engine::run::Places) -> impl Clone + Eq + Ord + PartialEq + PartialOrd + Send + Sync + std::fmt::Debug { it } };
 
 use engine::run::PolicyDifference as _;
 const _: () = { fn fields(it: &engine::run::PolicyDifference) { let _: &[Option<String>] = typed(&it.before); let _: &[String] = typed(&it.now); let _: &[Vec<String>] = typed(&it.changes); let _: &[usize] = typed(&it.approvals_missing); } };
@@ -988,37 +970,37 @@ const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>) -> error::Result<eng
 const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: Option<&str>, a2: &str) -> error::Result<ledger::Step> { <engine::run::Run<'any>>::freeze(a0, a1, a2) } };
 const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: Option<&str>) -> error::Result<ledger::Step> { <engine::run::Run<'any>>::freeze_of(a0, a1) } };
 const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: &str) -> error::Result<()> { <engine::run::Run<'any>>::check_open(a0, a1) } };
-const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: &engine::run::Partner, a2: &access::Use<'_>) -> error::Result<()> { <engine::run::Run<'any>>::allow(a0, a1, a2) } };
+const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a2: &access::Use<'_>) -> error::Result<()> { <engine::run::Run<'any>>::allow(a0, any(), a2) } };
 const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: &str, a2: &access::Officer) -> error::Result<engine::run::Review> { <engine::run::Run<'any>>::review(a0, a1, a2) } };
 const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: &str, a2: (&access::Officer, &str)) -> error::Result<engine::run::Life> { <engine::run::Run<'any>>::publish(a0, a1, a2) } };
 const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>) -> error::Result<engine::run::Inbox> { <engine::run::Run<'any>>::inbox(a0) } };
 const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: &str) -> error::Result<Option<String>> { <engine::run::Run<'any>>::explain_proposal(a0, a1) } };
 const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>) -> error::Result<Option<ledger::Receipts>> { <engine::run::Run<'any>>::seal_receipts(a0) } };
-const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: &engine::run::Partner) -> error::Result<Vec<engine::run::Life>> { <engine::run::Run<'any>>::offered(a0, a1) } };
-const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: &engine::run::Partner) -> error::Result<Vec<engine::run::Notice>> { <engine::run::Run<'any>>::notices(a0, a1) } };
+const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>) -> error::Result<Vec<engine::run::Life>> { <engine::run::Run<'any>>::offered(a0, any()) } };
+const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>) -> error::Result<Vec<engine::run::Notice>> { <engine::run::Run<'any>>::notices(a0, any()) } };
 const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: &engine::run::Notice) -> error::Result<Vec<String>> { <engine::run::Run<'any>>::owed(a0, a1) } };
-const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: &engine::run::Partner) -> error::Result<()> { <engine::run::Run<'any>>::allow_files(a0, a1) } };
-const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: &engine::run::Partner, a2: &str, a3: &str) -> error::Result<()> { <engine::run::Run<'any>>::download_file(a0, a1, a2, a3) } };
-const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: &engine::run::Partner, a2: &str) -> error::Result<()> { <engine::run::Run<'any>>::download_rows(a0, a1, a2) } };
+const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>) -> error::Result<()> { <engine::run::Run<'any>>::allow_files(a0, any()) } };
+const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a2: &str, a3: &str) -> error::Result<()> { <engine::run::Run<'any>>::download_file(a0, any(), a2, a3) } };
+const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a2: &str) -> error::Result<()> { <engine::run::Run<'any>>::download_rows(a0, any(), a2) } };
 const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>) -> error::Result<engine::run::PolicyDifference> { <engine::run::Run<'any>>::policy_difference(a0) } };
 const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: &str, a2: publication::Period) -> error::Result<Option<String>> { <engine::run::Run<'any>>::shortfall(a0, a1, a2) } };
 const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>) -> error::Result<Vec<error::Error>> { <engine::run::Run<'any>>::refusals(a0) } };
 const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: &str, a2: publication::Period) -> error::Result<Vec<jiff::civil::Date>> { <engine::run::Run<'any>>::left_out(a0, a1, a2) } };
 const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>) -> error::Result<bool> { <engine::run::Run<'any>>::record_calendar(a0) } };
-const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: publication::Period) -> Vec<engine::run::Partner> { <engine::run::Run<'any>>::partners_with_zones(a0, a1) } };
-const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: &engine::run::Partner, a2: publication::Period, a3: Option<&str>) -> error::Result<engine::run::Outcome> { <engine::run::Run<'any>>::for_partner(a0, a1, a2, a3) } };
-const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: &engine::run::Partner, a2: publication::Period) -> error::Result<bool> { <engine::run::Run<'any>>::has_charged(a0, a1, a2) } };
+const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: publication::Period) { let _: Vec<_> = <engine::run::Run<'any>>::partners_with_zones(a0, a1); } };
+const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a2: publication::Period, a3: Option<&str>) -> error::Result<engine::run::Outcome> { <engine::run::Run<'any>>::for_partner(a0, any(), a2, a3) } };
+const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a2: publication::Period) -> error::Result<bool> { <engine::run::Run<'any>>::has_charged(a0, any(), a2) } };
 const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: &str, a2: publication::Period) -> error::Result<engine::run::Outcome> { <engine::run::Run<'any>>::product(a0, a1, a2) } };
 const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: &engine::run::Batch<'_>, a2: &str, a3: publication::Period) -> error::Result<engine::run::Outcome> { <engine::run::Run<'any>>::product_in(a0, a1, a2, a3) } };
 const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: &str, a2: publication::Period, a3: &str) -> error::Result<engine::run::Outcome> { <engine::run::Run<'any>>::correct(a0, a1, a2, a3) } };
-const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: &planning::plan::PrivatePlan, a2: (&engine::run::Partner, bool)) -> error::Result<engine::run::Outcome> { <engine::run::Run<'any>>::question(a0, a1, a2) } };
+const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: &planning::plan::PrivatePlan) -> error::Result<engine::run::Outcome> { <engine::run::Run<'any>>::question(a0, a1, any()) } };
 const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: &planning::plan::PrivatePlan) -> error::Result<Option<publication::Publication>> { <engine::run::Run<'any>>::answered(a0, a1) } };
 const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: &planning::plan::PrivatePlan) -> error::Result<Option<publication::Days>> { <engine::run::Run<'any>>::answered_for(a0, a1) } };
 const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: &planning::plan::PrivatePlan) -> error::Result<Vec<(std::sync::Arc<publication::Manifest>, (std::path::PathBuf, String))>> { <engine::run::Run<'any>>::answers(a0, a1) } };
 const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: &planning::plan::PrivatePlan, a2: &str) -> error::Result<engine::run::Due> { <engine::run::Run<'any>>::due(a0, a1, a2) } };
-const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: publication::Period, a2: &[engine::run::Cost<'_>], a3: &engine::run::Partner) -> error::Result<()> { <engine::run::Run<'any>>::affords(a0, a1, a2, a3) } };
-const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: (publication::Period, Option<&privacy::Strata>), a2: &engine::run::Partner) -> error::Result<privacy::Budget> { <engine::run::Run<'any>>::left(a0, a1, a2) } };
-const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: &planning::plan::PrivatePlan, a2: &engine::run::Partner) -> error::Result<planning::plan::PrivatePlan> { <engine::run::Run<'any>>::weighed(a0, a1, a2) } };
+const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: publication::Period, a2: &[engine::run::Cost<'_>]) -> error::Result<()> { <engine::run::Run<'any>>::affords(a0, a1, a2, any()) } };
+const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: (publication::Period, Option<&privacy::Strata>)) -> error::Result<privacy::Budget> { <engine::run::Run<'any>>::left(a0, a1, any()) } };
+const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: &planning::plan::PrivatePlan) -> error::Result<planning::plan::PrivatePlan> { <engine::run::Run<'any>>::weighed(a0, a1, any()) } };
 const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: &str) -> error::Result<()> { <engine::run::Run<'any>>::check_published(a0, a1) } };
 const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: &str) -> error::Result<publication::Publication> { <engine::run::Run<'any>>::published(a0, a1) } };
 const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: &str) -> std::path::PathBuf { <engine::run::Run<'any>>::folder(a0, a1) } };
@@ -1066,9 +1048,6 @@ use engine::run::Use as _;
 const _: () = { fn is_same<'a>(_: &engine::run::Use<'a>) { let _: std::marker::PhantomData<access::Use<'a>> = std::marker::PhantomData::<engine::run::Use<'a>>; } };
 
 use engine::run::Who as _;
-const _: () = { fn literal() -> engine::run::Who { engine::run::Who::Party(any()) } };
-const _: () = { fn matches(it: &engine::run::Who) { match it { engine::run::Who::Operator => {} engine::run::Who::Nobody => {} engine::run::Who::Party { 0: a0, .. } => {let _: &[engine::run::Party] = typed(a0);} } } };
-const _: () = { fn implements(it: engine::run::Who) -> impl Clone + Eq + PartialEq + Send + Sync + std::fmt::Debug { it } };
 
 use engine::run::absence as _;
 const _: () = { fn calls(a0: (&vault::instance::Instance, &planning::policy::Policy, &ledger::History), a1: &str, a2: publication::Period) -> error::Result<Option<String>> { engine::run::absence(a0, a1, a2) } };
@@ -1077,7 +1056,6 @@ use engine::run::agreements as _;
 const _: () = { fn calls(a0: &vault::instance::Instance, a1: &planning::policy::Policy) -> error::Result<Vec<engine::run::Checked>> { engine::run::agreements(a0, a1) } };
 
 use engine::run::books as _;
-const _: () = { fn calls(a0: &vault::instance::Instance) -> error::Result<ledger::Reader> { engine::run::books(a0) } };
 
 use engine::run::check_grounded as _;
 const _: () = { fn calls(a0: &vault::instance::Instance, a1: &planning::policy::Policy, a2: &planning::plan::PrivatePlan, a3: &vault::Snapshot, a4: jiff::civil::Date) -> error::Result<()> { engine::run::check_grounded(a0, a1, a2, a3, a4) } };
@@ -1110,13 +1088,11 @@ use engine::run::go_on as _;
 const _: () = { fn calls(a0: &vault::instance::Instance, a1: &str, a2: bool, a3: &dyn vault::clock::Clock) -> error::Result<ledger::Restoration> { engine::run::go_on(a0, a1, a2, a3) } };
 
 use engine::run::hold_ledger as _;
-const _: () = { fn calls(a0: &vault::instance::Instance, a1: &dyn Fn()) -> error::Result<ledger::Ledger> { engine::run::hold_ledger(a0, a1) } };
 
 use engine::run::keep_witnessed as _;
 const _: () = { fn calls(a0: &vault::instance::Instance, a1: &register::Checkpoint) -> error::Result<()> { engine::run::keep_witnessed(a0, a1) } };
 
 use engine::run::ledger_error as _;
-const _: () = { fn calls(a0: &ledger::LedgerError) -> error::Error { engine::run::ledger_error(a0) } };
 
 use engine::run::left_for_products as _;
 const _: () = { fn calls(a0: &ledger::History, a1: publication::Period, a2: &planning::policy::Policy) -> privacy::Budget { engine::run::left_for_products(a0, a1, a2) } };
@@ -1128,22 +1104,19 @@ use engine::run::lost as _;
 const _: () = { fn calls(a0: &vault::instance::Instance) -> error::Result<Vec<error::Error>> { engine::run::lost(a0) } };
 
 use engine::run::measurement_of as _;
-const _: () = { fn calls(a0: &vault::instance::Instance, a1: &ledger::History, a2: &vault::own_zones::AddedZone) -> error::Result<Option<String>> { engine::run::measurement_of(a0, a1, a2) } };
 
 use engine::run::notices as _;
 const _: () = { fn calls(a0: &[engine::run::Life]) -> Vec<engine::run::Notice> { engine::run::notices(a0) } };
 
 use engine::run::of_access as _;
-const _: () = { fn calls(a0: access::AccessError) -> error::Error { engine::run::of_access(a0) } };
 
 use engine::run::own_releases as _;
-const _: () = { fn calls(a0: &ledger::History, a1: &engine::run::Partner) -> Vec<(ledger::Charge, ledger::Publication)> { engine::run::own_releases(a0, a1) } };
+const _: () = { fn calls(a0: &ledger::History) -> Vec<(ledger::Charge, ledger::Publication)> { engine::run::own_releases(a0, any()) } };
 
 use engine::run::priced as _;
 const _: () = { fn calls<'own>(a0: (&vault::instance::Instance, &'own planning::policy::Policy, &ledger::History), a1: publication::Period, a2: Option<&str>) -> error::Result<std::borrow::Cow<'own, planning::policy::Policy>> { engine::run::priced(a0, a1, a2) } };
 
 use engine::run::read_ledger as _;
-const _: () = { fn calls(a0: &vault::instance::Instance) -> error::Result<std::sync::Arc<ledger::History>> { engine::run::read_ledger(a0) } };
 
 use engine::run::record_freezes as _;
 const _: () = { fn calls(a0: &vault::instance::Instance, a1: &dyn vault::clock::Clock, a2: &dyn Fn()) -> error::Result<()> { engine::run::record_freezes(a0, a1, a2) } };
@@ -1168,7 +1141,6 @@ use engine::run::upgrade::run as _;
 const _: () = { fn calls(a0: &vault::instance::Instance) -> error::Result<engine::run::upgrade::Upgrade> { engine::run::upgrade::run(a0) } };
 
 use engine::run::verify_ledger as _;
-const _: () = { fn calls(a0: &vault::instance::Instance) -> error::Result<ledger::Verified> { engine::run::verify_ledger(a0) } };
 
 use engine::run::write_proofs as _;
 const _: () = { fn calls(a0: &vault::instance::Instance) -> error::Result<Vec<String>> { engine::run::write_proofs(a0) } };
@@ -1294,7 +1266,7 @@ use engine::status::acknowledge as _;
 const _: () = { fn calls(a0: &engine::run::Run<'_>, a1: &str, a2: publication::Period, a3: &str) -> error::Result<engine::run::Acknowledged> { engine::status::acknowledge(a0, a1, a2, a3) } };
 
 use engine::status::partners_due as _;
-const _: () = { fn calls(a0: &engine::run::Run<'_>, a1: &engine::status::Loads) -> error::Result<Vec<(engine::run::Partner, publication::Period)>> { engine::status::partners_due(a0, a1) } };
+const _: () = { fn calls(a0: &engine::run::Run<'_>, a1: &engine::status::Loads) { let _: error::Result<Vec<(_, publication::Period)>> = engine::status::partners_due(a0, a1); } };
 
 use engine::status::releases as _;
 const _: () = { fn calls(a0: &engine::run::Run<'_>, a1: &engine::status::Loads) -> error::Result<Vec<engine::status::Release>> { engine::status::releases(a0, a1) } };
@@ -1997,3 +1969,49 @@ const _: () = { fn is_same<'instance>(_: &engine::workers::Workers<'instance>) {
 
 use engine::workers::provide as _;
 const _: () = { fn calls(a0: vault::workers::Dispatch) { engine::workers::provide(a0) } };
+const _: () = { fn fields(it: &engine::run::Months) { let _: &[publication::Period] = typed(&it.from); let _: &[Option<publication::Period>] = typed(&it.to); } };
+const _: () = { fn literal() -> engine::run::Months { engine::run::Months { from: any(), to: any() } } };
+const _: () = { fn calls(a0: engine::run::Months, a1: publication::Period) -> bool { <engine::run::Months>::contains(a0, a1) } };
+const _: () = { fn implements(it: engine::run::Months) -> impl Clone + Copy + Eq + Ord + PartialEq + PartialOrd + Send + Sync + std::fmt::Debug { it } };
+const _: () = { fn reads() { let _: &[&'static str] = typed(&engine::run::OWN_PRODUCT); } };
+const _: () = { fn fields(it: &engine::run::Partner) { let _: &[String] = typed(&it.name); let _: &[Option<privacy::Budget>] = typed(&it.allowance); let _: &[Option<engine::run::Months>] = typed(&it.months); let _: &[Option<engine::run::Places>] = typed(&it.places); let _: &[Option<String>] = typed(&it.authority); let _: &[engine::run::Who] = typed(&it.who); } };
+const _: () = { fn literal() -> engine::run::Partner { engine::run::Partner { name: any(), allowance: any(), months: any(), places: any(), authority: any(), who: any() } } };
+const _: () = { fn calls() -> engine::run::Partner { <engine::run::Partner>::operator() } };
+const _: () = { fn calls() -> engine::run::Partner { <engine::run::Partner>::nobody() } };
+const _: () = { fn calls(a0: &vault::instance::Instance, a1: &planning::policy::Policy, a2: engine::run::Party) -> error::Result<engine::run::Partner> { <engine::run::Partner>::of(a0, a1, a2) } };
+const _: () = { fn calls(a0: &planning::policy::Policy, a1: &access::Agreement) -> error::Result<engine::run::Partner> { <engine::run::Partner>::under(a0, a1) } };
+const _: () = { fn calls(a0: &engine::run::Partner, a1: &reference::OwnZone, a2: &reference::Geography) -> bool { <engine::run::Partner>::sees(a0, a1, a2) } };
+const _: () = { fn implements(it: engine::run::Partner) -> impl Clone + Eq + PartialEq + Send + Sync + std::fmt::Debug { it } };
+const _: () = { fn fields(it: &engine::run::Party) { let _: &[access::Role] = typed(&it.role); let _: &[Option<access::Name>] = typed(&it.partner); let _: &[String] = typed(&it.purpose); let _: &[bool] = typed(&it.questions); } };
+const _: () = { fn literal() -> engine::run::Party { engine::run::Party { role: any(), partner: any(), purpose: any(), questions: any() } } };
+const _: () = { const fn calls(a0: access::Name) -> engine::run::Party { <engine::run::Party>::buyer(a0) } };
+const _: () = { fn implements(it: engine::run::Party) -> impl Clone + Eq + PartialEq + Send + Sync + std::fmt::Debug { it } };
+const _: () = { fn calls(a0: &reference::Geography, a1: &[String]) -> error::Result<engine::run::Places> { <engine::run::Places>::new(a0, a1) } };
+const _: () = { fn calls<'this>(a0: &'this engine::run::Places) -> &'this [String] { <engine::run::Places>::codes(a0) } };
+const _: () = { fn calls(a0: &engine::run::Places, a1: publication::model::Dimension, a2: &str) -> bool { <engine::run::Places>::hold(a0, a1, a2) } };
+const _: () = { fn implements(it: engine::run::Places) -> impl Clone + Eq + Ord + PartialEq + PartialOrd + Send + Sync + std::fmt::Debug { it } };
+const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: &engine::run::Partner, a2: &access::Use<'_>) -> error::Result<()> { <engine::run::Run<'any>>::allow(a0, a1, a2) } };
+const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: &engine::run::Partner) -> error::Result<Vec<engine::run::Life>> { <engine::run::Run<'any>>::offered(a0, a1) } };
+const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: &engine::run::Partner) -> error::Result<Vec<engine::run::Notice>> { <engine::run::Run<'any>>::notices(a0, a1) } };
+const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: &engine::run::Partner) -> error::Result<()> { <engine::run::Run<'any>>::allow_files(a0, a1) } };
+const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: &engine::run::Partner, a2: &str, a3: &str) -> error::Result<()> { <engine::run::Run<'any>>::download_file(a0, a1, a2, a3) } };
+const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: &engine::run::Partner, a2: &str) -> error::Result<()> { <engine::run::Run<'any>>::download_rows(a0, a1, a2) } };
+const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: publication::Period) -> Vec<engine::run::Partner> { <engine::run::Run<'any>>::partners_with_zones(a0, a1) } };
+const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: &engine::run::Partner, a2: publication::Period, a3: Option<&str>) -> error::Result<engine::run::Outcome> { <engine::run::Run<'any>>::for_partner(a0, a1, a2, a3) } };
+const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: &engine::run::Partner, a2: publication::Period) -> error::Result<bool> { <engine::run::Run<'any>>::has_charged(a0, a1, a2) } };
+const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: &planning::plan::PrivatePlan, a2: (&engine::run::Partner, bool)) -> error::Result<engine::run::Outcome> { <engine::run::Run<'any>>::question(a0, a1, a2) } };
+const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: publication::Period, a2: &[engine::run::Cost<'_>], a3: &engine::run::Partner) -> error::Result<()> { <engine::run::Run<'any>>::affords(a0, a1, a2, a3) } };
+const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: (publication::Period, Option<&privacy::Strata>), a2: &engine::run::Partner) -> error::Result<privacy::Budget> { <engine::run::Run<'any>>::left(a0, a1, a2) } };
+const _: () = { fn calls<'any>(a0: &engine::run::Run<'any>, a1: &planning::plan::PrivatePlan, a2: &engine::run::Partner) -> error::Result<planning::plan::PrivatePlan> { <engine::run::Run<'any>>::weighed(a0, a1, a2) } };
+const _: () = { fn literal() -> engine::run::Who { engine::run::Who::Party(any()) } };
+const _: () = { fn matches(it: &engine::run::Who) { match it { engine::run::Who::Operator => {} engine::run::Who::Nobody => {} engine::run::Who::Party { 0: a0, .. } => {let _: &[engine::run::Party] = typed(a0);} } } };
+const _: () = { fn implements(it: engine::run::Who) -> impl Clone + Eq + PartialEq + Send + Sync + std::fmt::Debug { it } };
+const _: () = { fn calls(a0: &vault::instance::Instance) -> error::Result<ledger::Reader> { engine::run::books(a0) } };
+const _: () = { fn calls(a0: &vault::instance::Instance, a1: &dyn Fn()) -> error::Result<ledger::Ledger> { engine::run::hold_ledger(a0, a1) } };
+const _: () = { fn calls(a0: &ledger::LedgerError) -> error::Error { engine::run::ledger_error(a0) } };
+const _: () = { fn calls(a0: &vault::instance::Instance, a1: &ledger::History, a2: &vault::own_zones::AddedZone) -> error::Result<Option<String>> { engine::run::measurement_of(a0, a1, a2) } };
+const _: () = { fn calls(a0: access::AccessError) -> error::Error { engine::run::of_access(a0) } };
+const _: () = { fn calls(a0: &ledger::History, a1: &engine::run::Partner) -> Vec<(ledger::Charge, ledger::Publication)> { engine::run::own_releases(a0, a1) } };
+const _: () = { fn calls(a0: &vault::instance::Instance) -> error::Result<std::sync::Arc<ledger::History>> { engine::run::read_ledger(a0) } };
+const _: () = { fn calls(a0: &vault::instance::Instance) -> error::Result<ledger::Verified> { engine::run::verify_ledger(a0) } };
+const _: () = { fn calls(a0: &engine::run::Run<'_>, a1: &engine::status::Loads) -> error::Result<Vec<(engine::run::Partner, publication::Period)>> { engine::status::partners_due(a0, a1) } };

@@ -162,7 +162,7 @@ const _: () = { fn calls(a0: &vault::instance::Instance, a1: &[std::path::PathBu
 use ingest::own_zones as _;
 
 use ingest::own_zones::Adding as _;
-const _: () = { fn fields<'own>(it: &ingest::own_zones::Adding<'own>) { let _: &[Option<&'own engine::run::Partner>] = typed(&it.partner); let _: &[bool] = typed(&it.snaps); let _: &[bool] = typed(&it.is_dry_run); } };
+const _: () = { fn fields<'own>(it: &ingest::own_zones::Adding<'own>) { let _: &[Option<&'own _>] = typed(&it.partner); let _: &[bool] = typed(&it.snaps); let _: &[bool] = typed(&it.is_dry_run); } };
 const _: () = { fn literal<'own>() -> ingest::own_zones::Adding<'own> { ingest::own_zones::Adding { partner: any(), snaps: any(), is_dry_run: any() } } };
 const _: () = { fn implements<'own>(it: ingest::own_zones::Adding<'own>) -> impl Clone + Copy + Default + Send + Sync + std::fmt::Debug { it } };
 
@@ -295,10 +295,12 @@ const _: () = { fn calls(a0: &std::path::Path, a1: Option<&str>, a2: Option<&ing
 const _: () = { fn calls(a0: &str) -> error::Result<ingest::shapes::Features> { <ingest::shapes::Features>::of_text(a0) } };
 const _: () = { fn calls(a0: &mut ingest::shapes::Features, a1: &str, a2: &str) -> error::Result<()> { <ingest::shapes::Features>::keep(a0, a1, a2) } };
 const _: () = { fn calls<'this>(a0: &'this ingest::shapes::Features, a1: &str) -> error::Result<std::collections::BTreeMap<&'this str, Vec<&'this ingest::shapes::Feature>>> { <ingest::shapes::Features>::by(a0, a1) } };
-const _: () = { fn implements(it: ingest::shapes::Features) -> impl Clone + Default + Send + Sync + std::fmt::Debug { it } };
+const _: () = { fn implements(it: ingest::shapes::Features) -> impl Clone + Default + Send + Sync + geozero::FeatureProcessor + geozero::GeomProcessor + geozero::PropertyProcessor + std::fmt::Debug { it } };
 
 use ingest::shapes::invalid as _;
 const _: () = { fn calls(a0: &str, a1: reference::ShapeError) -> error::Error { ingest::shapes::invalid(a0, a1) } };
 
 use ingest::shapes::shape as _;
 const _: () = { fn calls<'all>(a0: &str, a1: impl IntoIterator<Item = &'all ingest::shapes::Feature>) -> error::Result<reference::Shape> { ingest::shapes::shape(a0, a1) } };
+const _: () = { fn fields<'own>(it: &ingest::own_zones::Adding<'own>) { let _: &[Option<&'own engine::run::Partner>] = typed(&it.partner); let _: &[bool] = typed(&it.snaps); let _: &[bool] = typed(&it.is_dry_run); } };
+const _: () = { fn implements(it: ingest::shapes::Features) -> impl Clone + Default + Send + Sync + std::fmt::Debug { it } };

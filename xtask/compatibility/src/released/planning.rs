@@ -394,7 +394,7 @@ const _: () = { fn implements(it: planning::policy::Purpose) -> impl Clone + Cop
 const _: () = { fn implements<'de>(it: planning::policy::Purpose) -> impl serde::de::Deserialize<'de> { it } };
 
 use planning::policy::QuestionPolicy as _;
-const _: () = { fn fields(it: &planning::policy::QuestionPolicy) { let _: &[privacy::Rho] = typed(&it.rho); let _: &[privacy::Delta] = typed(&it.delta); let _: &[Option<planning::policy::Within>] = typed(&it.within); let _: &[planning::policy::Within] = typed(&it.within_at_least); } };
+const _: () = { fn fields(it: &planning::policy::QuestionPolicy) { let _: &[privacy::Rho] = typed(&it.rho); let _: &[privacy::Delta] = typed(&it.delta); let _: &[Option<planning::policy::Within>] = typed(&it.within); let _: &[planning::policy::Within] = typed(&it.within_at_least); let _: &[Option<std::num::NonZeroU8>] = typed(&it.within_percent); } };
 const _: () = { fn calls(a0: &planning::policy::QuestionPolicy, a1: publication::model::Dimension) -> u32 { <planning::policy::QuestionPolicy>::cells(a0, a1) } };
 const _: () = { fn calls(a0: &planning::policy::QuestionPolicy, a1: Option<planning::policy::Within>, a2: privacy::CellLimit, a3: privacy::Budget) -> error::Result<privacy::Budget> { <planning::policy::QuestionPolicy>::price(a0, a1, a2, a3) } };
 const _: () = { fn calls(a0: &planning::policy::QuestionPolicy, a1: privacy::Budget, a2: privacy::Budget) -> String { <planning::policy::QuestionPolicy>::affordable(a0, a1, a2) } };
@@ -514,6 +514,9 @@ const _: () = { fn implements(it: planning::product::Product) -> impl Send + Syn
 use planning::product::WIDE as _;
 const _: () = { fn reads() { let _: &[std::num::NonZeroU64] = typed(&planning::product::WIDE); } };
 
+use planning::product::all as _;
+const _: () = { fn calls() -> impl Iterator<Item = &'static planning::product::Product> + Clone { planning::product::all() } };
+
 use planning::product::edit as _;
 
 use planning::product::edit::Change as _;
@@ -538,3 +541,4 @@ const _: () = { fn calls(a0: &std::path::Path, a1: std::num::NonZeroU64) -> erro
 
 use planning::product::write_templates as _;
 const _: () = { fn calls(a0: &std::path::Path) -> error::Result<()> { planning::product::write_templates(a0) } };
+const _: () = { fn fields(it: &planning::policy::QuestionPolicy) { let _: &[privacy::Rho] = typed(&it.rho); let _: &[privacy::Delta] = typed(&it.delta); let _: &[Option<planning::policy::Within>] = typed(&it.within); let _: &[planning::policy::Within] = typed(&it.within_at_least); } };

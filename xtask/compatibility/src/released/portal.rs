@@ -32,7 +32,7 @@ const _: () = { fn calls(a0: &portal::Simulated, a1: &vault::instance::Instance)
 const _: () = { fn implements(it: portal::Simulated) -> impl Clone + Send + Sync { it } };
 
 use portal::Wish as _;
-const _: () = { fn fields<'own>(it: &portal::Wish<'own>) { let _: &[&'own str] = typed(&it.name); let _: &[&'own portal::Drawing] = typed(&it.drawing); let _: &[Option<&'own engine::run::Partner>] = typed(&it.partner); let _: &[bool] = typed(&it.is_dry_run); } };
+const _: () = { fn fields<'own>(it: &portal::Wish<'own>) { let _: &[&'own str] = typed(&it.name); let _: &[&'own portal::Drawing] = typed(&it.drawing); let _: &[Option<&'own _>] = typed(&it.partner); let _: &[bool] = typed(&it.is_dry_run); } };
 const _: () = { fn literal<'own>() -> portal::Wish<'own> { portal::Wish { name: any(), drawing: any(), partner: any(), is_dry_run: any() } } };
 const _: () = { fn implements<'own>(it: portal::Wish<'own>) -> impl Clone + Copy + Send + Sync { it } };
 
@@ -49,3 +49,4 @@ const _: () = { fn calls(a0: &'static server::Service, a1: portal::Options, a2: 
 
 use portal::with_zones as _;
 const _: () = { fn calls(a0: axum::routing::Router, a1: portal::Zoning) -> axum::routing::Router { portal::with_zones(a0, a1) } };
+const _: () = { fn fields<'own>(it: &portal::Wish<'own>) { let _: &[&'own str] = typed(&it.name); let _: &[&'own portal::Drawing] = typed(&it.drawing); let _: &[Option<&'own engine::run::Partner>] = typed(&it.partner); let _: &[bool] = typed(&it.is_dry_run); } };

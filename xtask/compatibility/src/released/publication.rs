@@ -224,7 +224,7 @@ use publication::QualityRecord as _;
 const _: () = { fn fields(it: &publication::QualityRecord) { let _: &[String] = typed(&it.rows); let _: &[u32] = typed(&it.kept); let _: &[Option<u32>] = typed(&it.limit); let _: &[Vec<publication::CellsBin>] = typed(&it.cells_per_person); let _: &[Option<String>] = typed(&it.weighed_by); let _: &[Option<String>] = typed(&it.coarse_totals_rho); let _: &[Option<publication::Share>] = typed(&it.bounding_loss); let _: &[Option<publication::RescalingFactor>] = typed(&it.dilution); let _: &[Option<publication::Share>] = typed(&it.coverage); let _: &[Option<publication::Share>] = typed(&it.outside); let _: &[Option<publication::Share>] = typed(&it.visible); let _: &[std::collections::BTreeMap<String, publication::Share>] = typed(&it.visible_by_region); } };
 const _: () = { fn literal() -> publication::QualityRecord { publication::QualityRecord { rows: any(), kept: any(), limit: any(), cells_per_person: any(), weighed_by: any(), coarse_totals_rho: any(), bounding_loss: any(), dilution: any(), coverage: any(), outside: any(), visible: any(), visible_by_region: any() } } };
 const _: () = { fn calls<'this>(a0: &'this publication::QualityRecord) -> impl Iterator<Item = (String, publication::Share)> + 'this { <publication::QualityRecord>::histogram(a0) } };
-const _: () = { fn implements(it: publication::QualityRecord) -> impl Clone + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { it } };
+const _: () = { fn implements(it: publication::QualityRecord) -> impl Clone + Default + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { it } };
 const _: () = { fn implements<'de>(it: publication::QualityRecord) -> impl serde::de::Deserialize<'de> { it } };
 
 use publication::QuantilesRecord as _;
@@ -668,3 +668,4 @@ const _: () = { fn is_same(_: &publication::model::View) { let _: std::marker::P
 
 use publication::omissions as _;
 const _: () = { fn calls(a0: &publication::Manifest) -> Vec<String> { publication::omissions(a0) } };
+const _: () = { fn implements(it: publication::QualityRecord) -> impl Clone + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { it } };

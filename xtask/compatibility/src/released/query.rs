@@ -20,12 +20,12 @@ const _: () = { fn implements(it: query::Cost) -> impl Clone + Copy + Eq + Parti
 
 use query::Current as _;
 const _: () = { fn fields(it: &query::Current) { let _: &[&'static str] = typed(&it.product); let _: &[Vec<publication::Manifest>] = typed(&it.manifests); } };
-const _: () = { fn calls(a0: &engine::run::Run<'_>, a1: query::TwinTable<'_>) -> error::Result<Option<query::Current>> { <query::Current>::of_twin(a0, a1) } };
-const _: () = { fn calls(a0: query::Current, a1: &engine::run::Partner) -> query::Current { <query::Current>::within(a0, a1) } };
 const _: () = { fn calls(a0: &query::Current, a1: &str) -> error::Result<Vec<query::Table>> { <query::Current>::tables(a0, a1) } };
 const _: () = { fn calls(a0: &query::Current, a1: &str) -> error::Result<Vec<query::Table>> { <query::Current>::weighted_tables(a0, a1) } };
 const _: () = { fn calls(a0: &query::Current, a1: &str) -> error::Result<Vec<publication::Metric>> { <query::Current>::metrics(a0, a1) } };
 const _: () = { fn calls(a0: &query::Current) -> error::Result<query::Described> { <query::Current>::described(a0) } };
+const _: () = { fn calls(a0: &engine::run::Run<'_>, a1: query::TwinTable<'_>) -> error::Result<Option<query::Current>> { <query::Current>::of_twin(a0, a1) } };
+const _: () = { fn calls(a0: query::Current) -> query::Current { <query::Current>::within(a0, any()) } };
 const _: () = { fn implements(it: query::Current) -> impl Clone + Send + Sync + std::fmt::Debug { it } };
 
 use query::Database as _;
@@ -124,8 +124,8 @@ use query::QuerySession as _;
 const _: () = { fn fields<'run>(it: &query::QuerySession<'run>) { let _: &[bool] = typed(&it.fresh); let _: &[bool] = typed(&it.weighted); let _: &[bool] = typed(&it.ranges); let _: &[query::Planner<'run>] = typed(&it.planner); } };
 const _: () = { fn calls<'any>(a0: query::QuerySession<'any>, a1: &query::Parsed) -> error::Result<query::Quote> { <query::QuerySession<'any>>::quote(a0, a1) } };
 const _: () = { fn calls<'any>(a0: &query::QuerySession<'any>) -> error::Result<query::Remaining> { <query::QuerySession<'any>>::remaining(a0) } };
-const _: () = { fn calls<'run>(a0: &'run engine::run::Run<'run>, a1: &query::SnapshotCache, a2: (query::Database, Option<publication::Period>), a3: engine::run::Partner) -> error::Result<query::QuerySession<'run>> { <query::QuerySession<'run>>::open(a0, a1, a2, a3) } };
-const _: () = { fn calls<'run>(a0: &'run engine::run::Run<'run>, a1: (&std::sync::Arc<query::QueryContext>, &query::SnapshotCache), a2: (query::Database, Option<publication::Period>), a3: engine::run::Partner) -> error::Result<query::QuerySession<'run>> { <query::QuerySession<'run>>::over(a0, a1, a2, a3) } };
+const _: () = { fn calls<'run>(a0: &'run engine::run::Run<'run>, a1: &query::SnapshotCache, a2: (query::Database, Option<publication::Period>)) -> error::Result<query::QuerySession<'run>> { <query::QuerySession<'run>>::open(a0, a1, a2, any()) } };
+const _: () = { fn calls<'run>(a0: &'run engine::run::Run<'run>, a1: (&std::sync::Arc<query::QueryContext>, &query::SnapshotCache), a2: (query::Database, Option<publication::Period>)) -> error::Result<query::QuerySession<'run>> { <query::QuerySession<'run>>::over(a0, a1, a2, any()) } };
 const _: () = { fn calls<'run>(a0: &query::QuerySession<'run>, a1: &str) -> error::Result<query::Decision> { <query::QuerySession<'run>>::decide(a0, a1) } };
 const _: () = { fn calls<'run>(a0: &query::QuerySession<'run>, a1: &query::Parsed) -> error::Result<query::Decision> { <query::QuerySession<'run>>::decide_parsed(a0, a1) } };
 const _: () = { fn calls<'run>(a0: &query::QuerySession<'run>) -> error::Result<query::Free> { <query::QuerySession<'run>>::readable(a0) } };
@@ -542,3 +542,6 @@ const _: () = { fn calls<V>(a0: &impl datafusion::sql::sqlparser::ast::Visit, a1
 
 use query::walk_mut as _;
 const _: () = { fn calls<V>(a0: &mut impl datafusion::sql::sqlparser::ast::VisitMut, a1: &mut V) -> std::ops::ControlFlow<<V as datafusion::sql::sqlparser::ast::VisitorMut>::Break> where V: datafusion::sql::sqlparser::ast::VisitorMut { query::walk_mut::<V>(a0, a1) } };
+const _: () = { fn calls(a0: query::Current, a1: &engine::run::Partner) -> query::Current { <query::Current>::within(a0, a1) } };
+const _: () = { fn calls<'run>(a0: &'run engine::run::Run<'run>, a1: &query::SnapshotCache, a2: (query::Database, Option<publication::Period>), a3: engine::run::Partner) -> error::Result<query::QuerySession<'run>> { <query::QuerySession<'run>>::open(a0, a1, a2, a3) } };
+const _: () = { fn calls<'run>(a0: &'run engine::run::Run<'run>, a1: (&std::sync::Arc<query::QueryContext>, &query::SnapshotCache), a2: (query::Database, Option<publication::Period>), a3: engine::run::Partner) -> error::Result<query::QuerySession<'run>> { <query::QuerySession<'run>>::over(a0, a1, a2, a3) } };

@@ -116,6 +116,7 @@ const _: () = { fn calls(a0: &reference::Geography, a1: &str) -> Option<usize> {
 const _: () = { fn calls<'this>(a0: &'this reference::Geography, a1: reference::Level, a2: &str) -> Option<&'this str> { <reference::Geography>::name_of(a0, a1, a2) } };
 const _: () = { const fn calls(a0: &reference::Geography) -> &'static str { <reference::Geography>::attribution(a0) } };
 const _: () = { fn calls<'this>(a0: &'this reference::Geography) -> &'this str { <reference::Geography>::hash(a0) } };
+const _: () = { fn calls<'this>(a0: &'this reference::Geography, a1: reference::Level, a2: &str) -> Option<&'this str> { <reference::Geography>::label_of(a0, a1, a2) } };
 const _: () = { fn calls(a0: &reference::Geography) -> Vec<Option<usize>> { <reference::Geography>::around_postcodes(a0) } };
 const _: () = { fn calls(a0: &reference::Geography) -> Vec<reference::Town> { <reference::Geography>::towns(a0) } };
 const _: () = { fn calls(a0: &[reference::Zone]) -> Result<reference::Geography, reference::GeographyError> { <reference::Geography>::of_zones(a0) } };
@@ -255,6 +256,7 @@ const _: () = { fn calls(a0: f64, a1: f64) -> reference::Point { <reference::Poi
 const _: () = { fn calls(a0: reference::Point) -> [f64; 3] { <reference::Point>::metres(a0) } };
 const _: () = { fn calls(a0: reference::Point, a1: reference::Point) -> f64 { <reference::Point>::distance_m(a0, a1) } };
 const _: () = { fn calls(a0: reference::Point, a1: reference::Point, a2: f64) -> Option<f64> { <reference::Point>::distance_over(a0, a1, a2) } };
+const _: () = { fn calls(a0: reference::Point, a1: reference::Point, a2: f64) -> bool { <reference::Point>::is_within(a0, a1, a2) } };
 const _: () = { fn calls(a0: impl Iterator<Item = (reference::Point, f64)>) -> f64 { <reference::Point>::gyration_m(a0) } };
 const _: () = { fn implements(it: reference::Point) -> impl Clone + Copy + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { it } };
 const _: () = { fn implements<'de>(it: reference::Point) -> impl serde::de::Deserialize<'de> { it } };
@@ -349,7 +351,7 @@ const _: () = { fn calls<'this>(a0: &'this reference::SiteList) -> &'this [refer
 const _: () = { fn calls<'this>(a0: &'this reference::SiteList, a1: &str) -> Option<&'this str> { <reference::SiteList>::iab_code(a0, a1) } };
 const _: () = { fn calls(a0: &reference::SiteList, a1: u32) -> u16 { <reference::SiteList>::category_index(a0, a1) } };
 const _: () = { fn calls(a0: &reference::SiteList) -> String { <reference::SiteList>::hash(a0) } };
-const _: () = { fn implements(it: reference::SiteList) -> impl Clone + Send + Sync + std::fmt::Debug { it } };
+const _: () = { fn implements(it: reference::SiteList) -> impl Clone + PartialEq + Send + Sync + std::fmt::Debug { it } };
 
 use reference::SiteListError as _;
 const _: () = { fn fields(it: &reference::SiteListError) { let _: &[usize] = typed(&it.line); let _: &[String] = typed(&it.what); let _: &[&'static str] = typed(&it.allowed); } };
@@ -434,3 +436,4 @@ const _: () = { fn calls(a0: &reference::Geography, a1: &reference::Atlas, a2: i
 
 use reference::ring as _;
 const _: () = { fn calls(a0: reference::Ring, a1: bool) -> Option<reference::Ring> { reference::ring(a0, a1) } };
+const _: () = { fn implements(it: reference::SiteList) -> impl Clone + Send + Sync + std::fmt::Debug { it } };

@@ -11,7 +11,7 @@ const _: () = { fn implements(it: server::Answered) -> impl Send + Sync { it } }
 use server::Asker as _;
 const _: () = { fn fields(it: &server::Asker) { let _: &[access::User] = typed(&it.user); let _: &[query::Database] = typed(&it.database); let _: &[String] = typed(&it.purpose); let _: &[bool] = typed(&it.questions); let _: &[Option<String>] = typed(&it.token); let _: &[bool] = typed(&it.fresh); let _: &[bool] = typed(&it.intervals); let _: &[bool] = typed(&it.ranges); let _: &[bool] = typed(&it.weighted); let _: &[Option<planning::policy::Within>] = typed(&it.within); } };
 const _: () = { fn literal() -> server::Asker { server::Asker { user: any(), database: any(), purpose: any(), questions: any(), token: any(), fresh: any(), intervals: any(), ranges: any(), weighted: any(), within: any() } } };
-const _: () = { fn implements(it: server::Asker) -> impl Clone + Send + Sync + std::fmt::Debug { it } };
+const _: () = { fn implements(it: server::Asker) -> impl Clone + Eq + PartialEq + Send + Sync + std::fmt::Debug { it } };
 
 use server::Launch as _;
 const _: () = { fn fields(it: &server::Launch) { let _: &[std::path::PathBuf] = typed(&it.program); let _: &[Vec<String>] = typed(&it.arguments); } };
@@ -61,7 +61,7 @@ const _: () = { fn calls(a0: &server::Service, a1: &server::Visitor, a2: &server
 const _: () = { async fn calls(a0: &server::Service, a1: &server::Login, a2: axum::body::Body) { let _: error::Result<(bytes::Bytes, _), server::http::Problem> = <server::Service>::body(a0, a1, a2).await; } };
 const _: () = { fn calls(a0: &'static server::Service, a1: &server::Asker, a2: Vec<u8>) -> error::Result<axum::body::Body> { <server::Service>::delivered(a0, a1, a2) } };
 const _: () = { fn calls(a0: &server::Service, a1: &access::User) -> Option<access::Agreement> { <server::Service>::agreement(a0, a1) } };
-const _: () = { async fn calls<T>(a0: &'static server::Service, a1: &server::Asker, a2: impl FnOnce(&query::QuerySession<'static>, &engine::run::Partner) -> error::Result<T> + Send + 'static) -> error::Result<T> where T: Send, T: 'static { <server::Service>::reading::<T>(a0, a1, a2).await } };
+const _: () = { async fn calls<T>(a0: &'static server::Service, a1: &server::Asker) -> error::Result<T> where T: Send, T: 'static { <server::Service>::reading::<T>(a0, a1, any()).await } };
 const _: () = { async fn calls<T>(a0: &'static server::Service, a1: (&server::Login, access::Act), a2: impl FnOnce(&'static engine::run::Run<'static>) -> error::Result<T> + Send + 'static) -> error::Result<T> where T: Send, T: 'static { <server::Service>::acting::<T>(a0, a1, a2).await } };
 const _: () = { async fn calls<T>(a0: &'static server::Service, a1: impl FnOnce(&'static engine::run::Run<'static>) -> error::Result<T> + Send + 'static) -> error::Result<T> where T: Send, T: 'static { <server::Service>::publicly::<T>(a0, a1).await } };
 const _: () = { async fn calls(a0: &'static server::Service, a1: &server::Asker, a2: String) -> error::Result<query::Quote> { <server::Service>::quote(a0, a1, a2).await } };
@@ -233,3 +233,5 @@ use server::worker as _;
 
 use server::worker::run as _;
 const _: () = { fn calls() -> error::Result<()> { server::worker::run() } };
+const _: () = { fn implements(it: server::Asker) -> impl Clone + Send + Sync + std::fmt::Debug { it } };
+const _: () = { async fn calls<T>(a0: &'static server::Service, a1: &server::Asker, a2: impl FnOnce(&query::QuerySession<'static>, &engine::run::Partner) -> error::Result<T> + Send + 'static) -> error::Result<T> where T: Send, T: 'static { <server::Service>::reading::<T>(a0, a1, a2).await } };
