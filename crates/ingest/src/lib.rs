@@ -309,15 +309,13 @@ fn take_in(
     let as_of = objections::as_of(&lists.objections_only, record.objections_as_of);
     let as_of = objections::as_of(&files, as_of);
     let (mut new, mut already) = choose(files, &declaration, &scope, (&vault, &mappings))?;
-    let (is_unattended, follows_cells) =
-        (terms.is_unattended, !vault.record(period.before()?).cells.is_empty());
     let arrival = Arrival {
         declaration: &declaration,
         record: &record,
         files: &new,
         is_alone,
-        is_unattended,
-        follows_cells,
+        is_unattended: terms.is_unattended,
+        follows_cells: !vault.record(period.before()?).cells.is_empty(),
     };
     let in_force =
         [Class::Customers, Class::Cells].map(|class| lists.add(class, &arrival)).concat();

@@ -232,7 +232,7 @@ impl Arrival<'_> {
         let (dating, days) = if let Some(range) = range.filter(|_| replaces || self.is_alone) {
             let is_corrected =
                 since_last.iter().skip(1).any(|later| later.dating != Dating::Delivered);
-            if replaces && is_unchanged && (is_corrected || has_dated_name) {
+            if replaces && is_untouched && (is_corrected || has_dated_name) {
                 return None;
             }
             (Dating::Stated, days_where(period, |date| range.contains(date)))
@@ -247,7 +247,7 @@ impl Arrival<'_> {
             let corrects =
                 class == Class::Cells && !versions.is_empty() && !is_habit && !has_dated_name;
             (if corrects { Dating::Correction } else { Dating::Onward }, self.next_day(class))
-        } else if is_unchanged {
+        } else if is_unchanged && (class == Class::Cells || since_last.len() == 1) {
             return None;
         } else if let Some(last) = last.filter(|_| class == Class::Cells || self.is_unattended) {
             // It was corrected in its folder, and takes the days of the wrong file.

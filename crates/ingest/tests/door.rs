@@ -28,6 +28,7 @@ mod door {
     mod keys;
     mod lasting_ids;
     mod layouts;
+    mod lists;
     mod locality;
     mod mapping;
     mod memory;

@@ -74,13 +74,13 @@ fn whoever_objected_by_the_operators_list_is_told_so_and_whoever_left_otherwise_
     world.write("customers.csv", super::fixture::CUSTOMERS, &[objects, machine]);
     world.ingest().unwrap();
     assert_eq!(said(ONE), (true, SubjectState::LeftOut, true));
-    assert_eq!(said("test-000002"), (false, SubjectState::Excluded, true));
-    // Found to be a person after all: rows of before would be another's, so the rest of the month is left out.
+    assert_eq!(said("test-000002"), (false, SubjectState::Excluded, false));
+    // Found to be a person after all; the objection stands.
     let records = [ONE, "test-000002", "test-000003"].map(adult);
     world.write("customers.csv", super::fixture::CUSTOMERS, &records);
     let report = world.ingest().unwrap();
-    assert_eq!((report.sims_excluded["opt_out"], report.sims_excluded["excluded_before"]), (1, 1));
-    assert_eq!(said("test-000002"), (false, SubjectState::Excluded, true));
+    assert_eq!(report.sims_excluded, [("opt_out", 1)].into());
+    assert_eq!(said("test-000002"), (false, SubjectState::Counted, false));
 }
 
 #[test]

@@ -6,7 +6,7 @@ use std::process::ExitCode;
 
 use clap::Args;
 use error::Result;
-use ingest::{FileReport, IngestOptions, IngestReport, Progress, Purpose};
+use ingest::{FileReport, IngestOptions, IngestReport, Progress, Purpose, Terms};
 use vault::clock::SystemClock;
 use vault::instance::{Config, Instance};
 
@@ -24,13 +24,16 @@ pub struct Ingest {
     #[arg(long, value_name = "MONTH")]
     period: Option<String>,
     /// The days that the events and web records cover, e.g. 2026-10-01..2026-10-07. Default: the dates in the file
-    /// names, or else the whole period. These days are sealed.
+    /// names, or else the whole period. These days are sealed. With lists alone: the days that they are for.
     #[arg(long, value_name = "DAYS")]
     days: Option<String>,
     /// Loaded days whose files were wrong, e.g. 2026-10-01: their rows are read only from these files and replace the
     /// stored rows.
     #[arg(long, value_name = "DAYS", conflicts_with = "days")]
     replace: Option<String>,
+    /// Load although a change waits for a decision, such as a list that leaves out many people. The reason is recorded.
+    #[arg(long, value_name = "REASON", value_parser = clap::builder::NonEmptyStringValueParser::new())]
+    accept_changes: Option<String>,
     /// The memory limit, e.g. "1 GB"; the rest is spilled to disk. Default: `memory` in quorate.toml.
     #[arg(long, value_name = "AMOUNT")]
     memory: Option<String>,
@@ -52,15 +55,27 @@ impl Ingest {
         let options = IngestOptions { period, days, replace, purpose };
         let (bar, mut code) = (bar(purpose), ExitCode::SUCCESS);
         let (mut at, clock) = (progress(&bar), &SystemClock);
-        ingest::ingest_months(&instance, &self.sources, &options, clock, &mut at, &mut |report| {
-            if report.refused.is_some() {
-                code = ExitCode::FAILURE;
-            }
-            output.result(&report, || match purpose {
-                Purpose::Load => describe(&report),
-                Purpose::Plan => describe_plan(&report),
-            })
-        })?;
+        let terms = Terms { accepted: self.accept_changes.as_deref(), ..options.into() };
+        ingest::ingest_on_terms(
+            &instance,
+            &self.sources,
+            terms,
+            clock,
+            &mut at,
+            &mut |mut report| {
+                if purpose == Purpose::Load {
+                    let reread = ingest::reread(&instance, report.period.parse()?, clock)?;
+                    report.warnings.extend(reread.done.into_iter().chain(reread.left));
+                }
+                if report.refused.is_some() {
+                    code = ExitCode::FAILURE;
+                }
+                output.result(&report, || match purpose {
+                    Purpose::Load => describe(&report),
+                    Purpose::Plan => describe_plan(&report),
+                })
+            },
+        )?;
         Ok(code)
     }
 }

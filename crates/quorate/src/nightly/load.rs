@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 
 use engine::status::{Loaded, Loads, Refused, note_refused_side_files};
 use error::{Code, Error, Result};
-use ingest::{Contents, Delivery, IngestOptions, IngestReport};
+use ingest::{Contents, Delivery, IngestOptions, IngestReport, Terms};
 use jiff::Timestamp;
 use publication::Period;
 use vault::keys::life::{self, KeyState};
@@ -38,15 +38,19 @@ impl Night<'_> {
         let (all, mut refused) = self.find();
         let list = self.newest_list(&all);
         let mut due: Vec<&Delivery> = all.iter().filter(|it| !self.is_loaded(it)).collect();
-        // An earlier delivery may lack what a later one brings: the customers, the cells or a fresh opt-out list.
+        // An earlier delivery may lack what a later one brings: the customers, the cells or a fresh opt-out list,
+        // or the right list in place of its wrong one.
+        let newest = due.last().copied();
         for is_last_try in [false, true] {
             for delivery in std::mem::take(&mut due) {
+                let may_pass_later = |code| {
+                    [Code::I42, Code::I47, Code::I51].contains(&code)
+                        || [Code::I27, Code::I33, Code::I41].contains(&code)
+                            && Some(delivery) != newest
+                };
                 self.step("load", |night| {
-                    match night.deliver(delivery, list.as_ref(), &mut loads) {
-                        Err(it)
-                            if !is_last_try
-                                && [Code::I42, Code::I47, Code::I51].contains(&it.code()) =>
-                        {
+                    match night.deliver(delivery, &all, list.as_ref(), &mut loads) {
+                        Err(it) if !is_last_try && may_pass_later(it.code()) => {
                             due.push(delivery);
                             Ok(None)
                         }
@@ -69,6 +73,7 @@ impl Night<'_> {
         self.journal.newest_list = lists.iter().map(|it| name(it)).collect();
         if self.mode == Mode::Act {
             self.correct(&all, &lists);
+            self.reread();
         }
         loads.unmarked = self.journal.unmarked.keys().copied().collect();
         let is_dispensable = |own: &&Refused| {
@@ -142,6 +147,7 @@ impl Night<'_> {
     fn deliver(
         &mut self,
         delivery: &Delivery,
+        all: &[Delivery],
         list: Option<&List>,
         loads: &mut Loads,
     ) -> Result<Step> {
@@ -167,21 +173,37 @@ impl Night<'_> {
                 ..self.did(format!("{folder}: would load {} files", contents.files))
             });
         }
-        let (mut sources, mut reports) = (vec![delivery.folder.clone()], Vec::new());
-        match (self.ingest(&sources, None, &mut reports), list) {
-            // No name has a date.
-            (Err(cause), _) if cause.code() == Code::I40 && contents.days.is_empty() => {
-                self.ingest(&sources, Some(self.month_of(delivery, &contents)), &mut reports)?;
-            }
-            // Its own list is too old by now.
-            (Err(cause), Some(list)) if cause.code() == Code::I51 => {
-                sources.extend(
-                    list.files.iter().filter(|it| !it.starts_with(&delivery.folder)).cloned(),
-                );
-                self.ingest(&sources, None, &mut reports)?;
-            }
-            (loaded, _) => loaded?,
+        let (brings, mut reports) = (delivery.brings(self.instance), Vec::new());
+        self.borrow_lists(&brings, all, &mut reports)?;
+        let month_before = self.mend_month_before(delivery, &brings, &mut reports);
+        let mut sources = vec![delivery.folder.clone()];
+        let fails =
+            |loaded: &Result<()>, code: Code| loaded.as_ref().is_err_and(|it| it.code() == code);
+        let mut loaded = self.ingest(&sources, None, &[], &mut reports);
+        // No name has a date.
+        if fails(&loaded, Code::I40) && contents.days.is_empty() {
+            loaded =
+                self.ingest(&sources, Some(self.month_of(delivery, &contents)), &[], &mut reports);
         }
+        // Its own objections are too old by now. The newest are in an opt-out list, or in a customer file.
+        if let Some(list) = list.filter(|_| fails(&loaded, Code::I51)) {
+            sources
+                .extend(list.files.iter().filter(|it| !it.starts_with(&delivery.folder)).cloned());
+            loaded = self.ingest(&sources, None, &[], &mut reports);
+        }
+        let mut customers = all
+            .iter()
+            .rev()
+            .take_while(|it| self.clock.now().duration_since(it.marked).as_hours() <= 24);
+        while fails(&loaded, Code::I51)
+            && let Some(newer) = customers.next()
+        {
+            let files = newer.brings(self.instance).objections;
+            if !files.is_empty() && newer != delivery {
+                loaded = self.ingest(&sources, None, &files, &mut reports);
+            }
+        }
+        month_before.and(loaded)?;
         let record = self.record(&delivery.listing, reports.iter().map(|it| it.period.as_str()))?;
         self.journal.loaded.insert(folder.clone(), record);
         self.note_origins(&folder, &reports);
@@ -196,17 +218,19 @@ impl Night<'_> {
         })
     }
 
-    fn ingest(
+    /// Loads sources, with the objections of the customer files `objections_from`.
+    pub(super) fn ingest(
         &self,
         sources: &[PathBuf],
         period: Option<Period>,
+        objections_from: &[PathBuf],
         reports: &mut Vec<IngestReport>,
     ) -> Result<()> {
         let options = IngestOptions { period, ..IngestOptions::default() };
-        ingest::ingest_months(
+        ingest::ingest_on_terms(
             self.instance,
             sources,
-            &options,
+            Terms { options, accepted: None, is_unattended: true, objections_from },
             self.clock,
             &mut |_| (),
             &mut |it| {
@@ -273,7 +297,7 @@ impl Night<'_> {
             if period < list.period && record.persons > 0 && is_older && !is_coming {
                 let mut reports = Vec::new();
                 if self.mode == Mode::Act {
-                    self.ingest(&list.files, Some(period), &mut reports)?;
+                    self.ingest(&list.files, Some(period), &[], &mut reports)?;
                 }
                 if !reports.iter().any(IngestReport::nothing_changed) {
                     months.push(key.period);

@@ -24,6 +24,19 @@ fn separators_case_blanks_and_titles_change_nothing() {
 }
 
 #[test]
+fn an_optional_column_may_have_blanks_too() {
+    let world = town();
+    put_day(&world);
+    let noon = crate::door::fixture::milliseconds("2026-10-02T12:00:07Z");
+    let log = format!(
+        "subscriber_id, time, host, duration_s, Bytes~test-000000,{noon},www.argos.co.uk,30,900000"
+    );
+    put(&world, "web/2026-10-02.csv", &log);
+    let files = world.ingest().unwrap().files;
+    assert!(files.iter().any(|file| file.columns.contains_key("bytes") && file.rows.kept == 1));
+}
+
+#[test]
 fn an_objection_is_never_taken_for_a_title_and_no_column_is_guessed() {
     let world = town();
     put_customers(&world, &["01101"; 3]);

@@ -81,6 +81,15 @@ fn an_outage_may_be_open_or_end_at_midnight() {
 }
 
 #[test]
+fn the_last_minute_of_the_calendar_is_an_open_end_in_local_time_too() {
+    let world = town();
+    put_day(&world);
+    world.map("outages", "time = \"rfc3339\"", "time = \"%d/%m/%Y %H:%M\"\nzone = \"local\"");
+    put(&world, "outages.csv", "cell_id,start,end~c1,02/10/2026 06:10,31/12/9999 23:59");
+    assert_eq!(outages(&world), [None]);
+}
+
+#[test]
 fn a_sheet_that_is_not_read_may_have_any_size() {
     let world = town();
     put_day(&world);

@@ -100,3 +100,35 @@ fn geoparquet_gives_zones_in_the_system_that_it_names() {
     let tract = &land.sectors[0];
     assert!((tract.lat - 53.8).abs() < 0.005 && (tract.lon + 1.546).abs() < 0.005, "{tract:?}");
 }
+
+#[test]
+fn geoparquet_is_limited_by_its_decoded_size() {
+    use parquet::data_type::{ByteArray, ByteArrayType};
+    use parquet::file::properties::{EnabledStatistics, WriterProperties};
+
+    // Each of 1,100 rows has the same megabyte.
+    let geo = r#"{"primary_column":"geometry","columns":{"geometry":{"encoding":"WKB"}}}"#;
+    let notes = vec![parquet::file::metadata::KeyValue::new("geo".to_owned(), geo.to_owned())];
+    let settings = WriterProperties::builder()
+        .set_key_value_metadata(Some(notes))
+        .set_statistics_enabled(EnabledStatistics::None);
+    let schema =
+        parquet::schema::parser::parse_message_type("message zones { required binary geometry; }")
+            .unwrap();
+    let file = tempfile::NamedTempFile::with_suffix(".parquet").unwrap();
+    let mut table = parquet::file::writer::SerializedFileWriter::new(
+        file.as_file(),
+        schema.into(),
+        settings.build().into(),
+    )
+    .unwrap();
+    let mut group = table.next_row_group().unwrap();
+    let mut column = group.next_column().unwrap().unwrap();
+    let rows = vec![ByteArray::from(vec![0; 1_000_000]); 1_100];
+    column.typed::<ByteArrayType>().write_batch(&rows, None, None).unwrap();
+    column.close().unwrap();
+    group.close().unwrap();
+    table.close().unwrap();
+    let refusal = ingest::shapes::Features::read(file.path(), None).err().unwrap();
+    assert!(refusal.what().contains("larger than 1 GB"), "{refusal}");
+}
