@@ -20,7 +20,7 @@ use crate::error::{AccessError, Result};
 use crate::name::{Name, excerpt};
 
 pub use clients::{ClientFiles, Clients};
-pub use draft::Draft;
+pub use draft::{DISCLOSURE, Draft};
 pub use folder::Agreements;
 pub use periods::Periods;
 pub use share::Share;

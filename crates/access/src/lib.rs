@@ -34,7 +34,8 @@ mod trail;
 mod users;
 
 pub use agreement::{
-    Accreditation, Agreement, Agreements, Draft, Licence, Organisation, Periods, Share, Terms, Use,
+    Accreditation, Agreement, Agreements, DISCLOSURE, Draft, Licence, Organisation, Periods, Share,
+    Terms, Use,
 };
 pub use error::{AccessError, Kind, Result};
 pub use login::Scram;

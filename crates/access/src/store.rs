@@ -23,7 +23,7 @@ use crate::secret::key::{self, AccountKey};
 use crate::trail::{Happened, Trail};
 
 /// The store's file in the instance's folder.
-const FILE: &str = "accounts.sqlite";
+pub(crate) const FILE: &str = "accounts.sqlite";
 
 /// The layout that this program reads and writes: `PRAGMA user_version`.
 const VERSION: i64 = 1;

@@ -1,5 +1,6 @@
 //! Users: added, disabled, enabled; never removed, as the ledger and tokens name them.
 
+use std::path::Path;
 use std::str::FromStr;
 
 use error::Code;
@@ -157,6 +158,19 @@ impl Accounts {
     pub fn users(&self) -> Result<Vec<User>> {
         let sql = format!("SELECT {COLUMNS} FROM user ORDER BY name");
         self.read(|it| it.prepare(&sql)?.query_map([], User::from_row)?.collect())
+    }
+
+    /// The users of the instance at `dir`; where it has no store, none is created.
+    ///
+    /// # Errors
+    /// As [`Self::open`].
+    #[doc(hidden)]
+    pub fn users_in(dir: &Path, keys_dir: &Path) -> Result<Vec<User>> {
+        if dir.join(crate::store::FILE).exists() {
+            Self::open(dir, keys_dir)?.users()
+        } else {
+            Ok(Vec::new())
+        }
     }
 
     /// What to keep of a password: the work is done before the store is locked.

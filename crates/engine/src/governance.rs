@@ -24,4 +24,5 @@ pub(crate) mod receipts;
 pub(crate) mod recipients;
 pub(crate) mod register;
 pub(crate) mod rules;
+pub mod visibility;
 mod withdrawn;

@@ -11,6 +11,8 @@ pub mod status;
 pub mod texts;
 
 pub use error::{Error, Kind, Result};
+#[doc(hidden)]
+pub use governance::visibility;
 pub use measurement::{count, count::Sealed, release, release::Released};
 pub use pages::report;
 pub use planning::{plan, policy, product};

@@ -36,7 +36,7 @@ pub use geoparquet::geoparquet;
 pub use json_stat::json_stat;
 pub use places::{drawn, geometry_type};
 pub use registry::registry_entry;
-pub use release::{About, files, matrices, written};
+pub use release::{About, files, files_without, matrices, written};
 pub use sdmx::{sdmx_csv, sdmx_structure};
 pub use tables::{
     Cell, Code, Facts, Key, Level, Licence, Measure, Shape, Status, Table, Tables, Value,

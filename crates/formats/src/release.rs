@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use ::error::{Error, Result};
+use publication::baselines::BaselineDays;
 use publication::dimension::{self, Dimension};
 use publication::grid::Grid;
 use publication::pools::ReleasePools;
@@ -34,6 +35,22 @@ pub fn files(
     licence: Licence,
     geography: Arc<Geography>,
 ) -> Result<Vec<File>> {
+    files_without(&[], publication, about, licence, geography)
+}
+
+/// The same without some files of the folder.
+///
+/// # Errors
+/// As [`files`].
+#[doc(hidden)]
+pub fn files_without(
+    withheld: &[String],
+    publication: &Publication,
+    about: About<'_>,
+    licence: Licence,
+    geography: Arc<Geography>,
+) -> Result<Vec<File>> {
+    let is_given = |name: &str| withheld.iter().all(|other| other != name);
     let flows = matrices(publication, about, (licence.clone(), Arc::clone(&geography)))?;
     let tables = checked(publication, about, licence, geography)?;
     let given = [
@@ -62,8 +79,13 @@ pub fn files(
         })?;
         Ok(File { path: name.to_owned(), kind, bytes })
     };
-    let mut given =
-        given.into_iter().chain(more).chain(proof).map(read).collect::<Result<Vec<_>>>()?;
+    let mut given = given
+        .into_iter()
+        .chain(more)
+        .chain(proof)
+        .filter(|(name, _)| is_given(name))
+        .map(read)
+        .collect::<Result<Vec<_>>>()?;
     let weighted = weighted(publication)?;
     given.extend(
         crate::spain::viajes(publication, weighted.as_ref()).map_err(|cause| fault(&cause))?,
@@ -71,11 +93,15 @@ pub fn files(
     given.extend(flows);
     let mut made = crate::every_file(&tables, &given).map_err(|cause| fault(&cause))?;
     // Catalogues list neither the evidence, the code lists nor the proofs of single files.
-    let listed = publication.manifest.files.keys().map(String::as_str);
+    let listed =
+        publication.manifest.files.keys().map(String::as_str).filter(|name| is_given(name));
     for name in listed.clone().filter(|it| it.starts_with("evidence.")) {
         made.push(read((name, Kind::Evidence))?);
     }
-    for name in listed.clone().filter(|it| [Grid::FILE, ReleasePools::FILE].contains(it)) {
+    for name in listed
+        .clone()
+        .filter(|it| [Grid::FILE, ReleasePools::FILE, BaselineDays::FILE].contains(it))
+    {
         made.push(read((name, Kind::Manifest))?);
     }
     let proofs = listed.chain(["manifest.json"]).map(|it| format!("{it}.tlog-proof"));

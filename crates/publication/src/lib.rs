@@ -7,6 +7,8 @@
 #[doc(hidden)]
 pub mod amounts;
 #[doc(hidden)]
+pub mod baselines;
+#[doc(hidden)]
 pub mod combined;
 #[doc(hidden)]
 pub mod crowd;

@@ -105,5 +105,5 @@ pub use {
     catalog::FreeCatalog,
     notices::Notices,
     publication::scan::Cells,
-    released::{FreeTable, Slice, TableMonth},
+    released::{FreeTable, PeriodSources, Slice, TableMonth},
 };

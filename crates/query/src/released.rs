@@ -5,7 +5,6 @@
 //! NULL and its status `[c]`. The numbers of `weighted.csv` follow. After `period`, `_all` has `release`, its id, and `superseded`, whether a later release
 //! of the month replaced it.
 
-pub(crate) mod authority;
 mod batches;
 mod cache;
 mod columns;
@@ -13,7 +12,6 @@ mod combined;
 mod current;
 mod free_table;
 mod levels;
-mod metrics;
 mod newest;
 mod outlook;
 mod part;
@@ -27,25 +25,24 @@ use std::sync::Arc;
 use arrow::datatypes::SchemaRef;
 use datafusion::datasource::TableProvider;
 use engine::publish::month::{joined_manifest, joined_snapshot, standing_parts};
-use engine::run::{
-    Life, Notice, OWN_PRODUCT, Partner, Places, Run, lives, notices, own_lives, own_releases,
-};
-use ledger::{BOTH, Charge, History, State};
+use engine::run::{Life, Notice, Partner, Places, Run, lives, notices, own_lives};
+use engine::visibility::{Sight, VisibleRelease, visible_releases};
+use jiff::civil::Date;
+use ledger::History;
 use planning::product;
 use publication::dimension::Dimension;
 use publication::scan::HIDDEN_AT_MOST;
 use publication::{Days, Period};
 use reference::Geography;
 
-use self::authority::AuthorityLimit;
 pub use self::cache::Tables;
 use self::columns::{Columns, summary};
 pub use self::current::Current;
 use self::free_table::{Contents, Reader, levels_of};
-pub use self::free_table::{FreeTable, Slice, TableMonth};
+pub use self::free_table::{FreeTable, PeriodSources, Slice, TableMonth};
 pub use self::newest::{NewestTable, counts_its_whole_view};
 pub use self::outlook::{Outlook, Prospect, outlook};
-use self::part::{Part, Sight, share_days};
+use self::part::{Part, share_days};
 pub use self::table::{Table, Wanted};
 pub use self::twin::TwinTable;
 use super::fixed::Fixed;
@@ -59,6 +56,9 @@ use crate::view;
 /// The suffix of the table that also contains superseded releases.
 const WHOLE: &str = "_all";
 
+/// The suffix of the table with the `metrics.csv` of the current releases.
+const METRICS: &str = "_metrics";
+
 /// The product that a released table belongs to.
 #[must_use]
 pub fn product_of(table: &str) -> &str {
@@ -66,7 +66,7 @@ pub fn product_of(table: &str) -> &str {
     let product = product
         .or_else(|| table.strip_suffix(WHOLE))
         .or_else(|| table.strip_suffix(combined::SUFFIX))
-        .or_else(|| table.strip_suffix(metrics::SUFFIX));
+        .or_else(|| table.strip_suffix(METRICS));
     product.filter(|it| product::named(it).is_ok()).unwrap_or(table)
 }
 
@@ -84,6 +84,7 @@ const CUSTOMERS: &str = "`people` counts customers; `people_weighted` is of the 
 pub struct Released {
     /// By product: the releases by month, and then the oldest first.
     published: BTreeMap<String, Vec<Listed>>,
+    is_partner: bool,
     places: Option<Arc<Places>>,
     /// Whether it is for a public authority: coarse tables of releases that two officers approved.
     coarse: bool,
@@ -110,6 +111,8 @@ pub struct Listed {
     is_superseded: bool,
     /// Whether it is of the partner's own zones: it stands beside the public release of its month.
     is_own: bool,
+    /// The earlier days of its series that the reader may not see.
+    barred_days: BTreeSet<Date>,
 }
 
 #[cfg(test)]
@@ -118,7 +121,15 @@ impl Listed {
     pub fn named(name: &str) -> Self {
         let (folder, period) = (PathBuf::from(name), "2026-10".to_owned());
         let (digest, snapshot) = ("digest".to_owned(), String::new());
-        Self { folder, digest, period, snapshot, is_superseded: false, is_own: false }
+        Self {
+            folder,
+            digest,
+            period,
+            snapshot,
+            is_superseded: false,
+            is_own: false,
+            barred_days: BTreeSet::new(),
+        }
     }
 }
 
@@ -133,38 +144,31 @@ impl Released {
         (tables, names): (&Arc<Tables>, &Arc<[Placed]>),
     ) -> Self {
         let coarse = partner.authority.is_some();
-        let public = history.charges().into_iter().filter_map(|it| {
-            let State::Published(release) = it.state else { return None };
-            let is_approved =
-                !coarse || history.decisions().approvals(&it.charge.plan_hash) >= BOTH;
-            (is_approved && product::named(it.charge.subject.name()).is_ok())
-                .then_some((it.charge, release))
-        });
-        let own = own_releases(history, partner).into_iter().filter(|_| !coarse);
-        let mut months = BTreeMap::<_, Vec<(Charge, ledger::Publication)>>::new();
-        for (charge, release) in public.chain(own) {
-            let month = charge.period.parse::<Period>();
-            if partner.months.is_none_or(|it| month.is_ok_and(|month| it.contains(month))) {
-                let is_own = charge.subject.is_question();
-                let product = if is_own { OWN_PRODUCT } else { charge.subject.name() };
-                months
-                    .entry((product.to_owned(), is_own, charge.period.clone()))
-                    .or_default()
-                    .push((charge, release));
-            }
+        let mut months = BTreeMap::<_, Vec<VisibleRelease<'_>>>::new();
+        for visible in visible_releases(history, partner) {
+            let is_own = visible.charge.subject.is_question();
+            months
+                .entry((visible.product, is_own, &visible.charge.period))
+                .or_default()
+                .push(visible);
         }
         let mut published: BTreeMap<String, Vec<Listed>> = BTreeMap::new();
-        for ((product, is_own, _), releases) in months {
-            let superseded = releases.len() - standing_parts(&releases, |(charge, _)| charge).len();
-            let listed = releases.into_iter().enumerate().map(|(at, (charge, release))| Listed {
-                folder: run.instance.published_dir(&charge.subject).join(release.release),
-                digest: release.manifest_hash,
-                period: charge.period,
-                snapshot: charge.snapshot,
+        for ((product, is_own, period), releases) in months {
+            let superseded =
+                releases.len() - standing_parts(&releases, |visible| visible.charge).len();
+            let listed = releases.into_iter().enumerate().map(|(at, visible)| Listed {
+                folder: run
+                    .instance
+                    .published_dir(&visible.charge.subject)
+                    .join(&visible.release.release),
+                digest: visible.release.manifest_hash.clone(),
+                period: period.clone(),
+                snapshot: visible.charge.snapshot.clone(),
                 is_superseded: at < superseded,
                 is_own,
+                barred_days: visible.barred_days,
             });
-            published.entry(product).or_default().extend(listed);
+            published.entry(product.to_owned()).or_default().extend(listed);
         }
         let (places, closed) = (partner.places.clone().map(Arc::new), BTreeSet::new());
         let mut notices =
@@ -172,6 +176,7 @@ impl Released {
         notices.sort_by_key(|it| it.entry);
         Self {
             published,
+            is_partner: partner.months.is_some(),
             places,
             coarse,
             geography: Arc::clone(&run.policy.geography),
@@ -207,6 +212,7 @@ impl Released {
         let (published, closed) = (BTreeMap::new(), BTreeSet::new());
         Self {
             published,
+            is_partner: false,
             places: None,
             coarse: false,
             geography: Arc::clone(Geography::built_in()),
@@ -221,7 +227,7 @@ impl Released {
     #[must_use]
     pub fn names(&self) -> Vec<String> {
         let names = |(product, all): (&String, &Vec<Listed>)| {
-            let derived = self.has_metrics(all).then(|| format!("{product}{}", metrics::SUFFIX));
+            let derived = self.has_metrics(all).then(|| format!("{product}{METRICS}"));
             [product.clone(), format!("{product}{WHOLE}")]
                 .into_iter()
                 .chain(derived)
@@ -278,12 +284,11 @@ impl Released {
     /// The notice for a statement that adds up the cells of a level in which some are hidden.
     fn hidden_in_sum(&self, product: &str, sql: &str) -> Option<String> {
         let text: String = sql.to_ascii_lowercase().split_whitespace().collect();
-        let knows = [HIDDEN_AT_MOST, combined::SUFFIX, metrics::SUFFIX]
-            .iter()
-            .any(|name| text.contains(name));
+        let knows =
+            [HIDDEN_AT_MOST, combined::SUFFIX, METRICS].iter().any(|name| text.contains(name));
         let newest =
             self.published.get(product)?.last().filter(|_| text.contains("sum(") && !knows)?;
-        let files = self.tables.files(newest).ok().filter(|_| self.is_open(product))?;
+        let files = self.tables.files(newest).ok()?;
         let all = &files.manifest.marginals;
         // `district_day` also contains the name `district`.
         let table = all
@@ -296,7 +301,10 @@ impl Released {
         } else {
             format!("SUM({HIDDEN_AT_MOST}) over released.{product} gives the most for each group")
         };
-        (table.cells_released + table.cells_missing < table.cells_in_code_list).then(|| {
+        // The manifest counts the cells of all places.
+        let may_lack = self.places.is_some()
+            || table.cells_released + table.cells_missing < table.cells_in_code_list;
+        may_lack.then(|| {
             format!(
                 "a sum lacks the hidden cells of {}, which may have {:.0} people each: {advice}",
                 table.name,
@@ -343,7 +351,10 @@ impl Released {
     /// and whom it counts by which method.
     #[must_use]
     pub fn warnings(&self, product: &str, sql: &str) -> Vec<String> {
-        let own = self.notices.iter().filter(|it| it.product == product && self.is_open(product));
+        if !self.is_open(product) {
+            return Vec::new();
+        }
+        let own = self.notices.iter().filter(|it| it.product == product);
         let last = self.published.get(product).and_then(|it| it.last());
         let has_weighted =
             |it: &Listed| self.tables.files(it).is_ok_and(|it| !it.headers()[1].is_empty());
@@ -415,10 +426,15 @@ impl Released {
 
     /// The tables of some products, in the order of [`Self::names`]; no row is read.
     pub(super) fn free_tables(&self, is_wanted: impl Fn(&str) -> bool) -> Result<Vec<FreeTable>> {
-        let limits = format!("{:?} {}", self.places, self.coarse);
+        let limits = format!("{:?} {} {}", self.places, self.coarse, self.is_partner);
         let limits = blake3::hash(limits.as_bytes()).to_hex().to_string();
-        let reader =
-            Arc::new(Reader { limits, places: Arc::clone(&self.names), ..Reader::default() });
+        let reader = Arc::new(Reader {
+            limits,
+            areas: self.places.iter().flat_map(|places| places.codes()).cloned().collect(),
+            is_authority: self.coarse,
+            places: Arc::clone(&self.names),
+            ..Reader::default()
+        });
         let mut tables = Vec::new();
         for (product, releases) in self.published.iter().filter(|(it, _)| is_wanted(it)) {
             let mut add = |name, columns, has_primary_key, contents, parts: &Arc<[Part]>| {
@@ -436,7 +452,8 @@ impl Released {
             all.iter_mut()
                 .filter(|it| it.files.manifest.series.is_some() && it.has_grid())
                 .for_each(Part::keep_own_days);
-            for (suffix, parts) in [("", &current), (WHOLE, &all.into())] {
+            let all: Arc<[Part]> = all.into();
+            for (suffix, parts) in [("", &current), (WHOLE, &all)] {
                 let (columns, (_, lacks_hour)) = (Columns::of(parts), levels_of(parts)?);
                 let is_whole = parts.iter().all(|it| it.files.keys() == columns.keys)
                     && !(lacks_hour && columns.keys.contains(&Dimension::Hour));
@@ -450,10 +467,10 @@ impl Released {
             }
             if self.has_metrics(releases) {
                 add(
-                    format!("{product}{}", metrics::SUFFIX),
+                    format!("{product}{METRICS}"),
                     columns::of_metrics(&current),
                     false,
-                    Contents::Metrics,
+                    Contents::Metrics(all),
                     &current,
                 );
             }
@@ -480,8 +497,9 @@ impl Released {
     #[doc(hidden)]
     #[must_use]
     pub fn has_tables_of(&self, other: &Self) -> bool {
-        (&self.published, &self.places, self.coarse, &self.closed)
-            == (&other.published, &other.places, other.coarse, &other.closed)
+        let is_open = |(product, _): &(&String, &Vec<Listed>)| self.is_open(product);
+        (&self.places, self.coarse, &self.closed) == (&other.places, other.coarse, &other.closed)
+            && self.published.iter().filter(is_open).eq(other.published.iter().filter(is_open))
             && Arc::ptr_eq(&self.names, &other.names)
     }
 
@@ -490,7 +508,13 @@ impl Released {
             let files = self.tables.files(listed)?;
             let limit =
                 self.coarse.then(|| self.tables.limit(&self.geography, &files.manifest.coverage));
-            let sight = Sight { places: self.places.clone(), limit, ..Sight::default() };
+            let sight = Sight {
+                is_partner: self.is_partner,
+                places: self.places.clone(),
+                limit,
+                barred_days: listed.barred_days.clone(),
+                ..Sight::default()
+            };
             Ok(Part { listed: listed.clone(), files, sight })
         };
         releases.iter().map(part).collect()

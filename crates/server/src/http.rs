@@ -277,8 +277,9 @@ struct Database {
 async fn releases(State(service): Served, caller: Caller) -> Answer {
     let asker = caller.asker(login::partner(service, &caller).await?, Said::default())?;
     let releases = service.releases(&asker).await?;
+    let files = service.listed_files(&asker, &releases).await?;
     let listed = |it: &Life| {
-        let files = service.files_of(&it.id);
+        let files = files.get(&it.id).map_or(&[][..], Vec::as_slice);
         json!({ "id": it.id, "product": it.product, "period": it.period, "superseded_by": it.superseded_by, "files": files })
     };
     let listed: Vec<_> = releases.iter().map(listed).collect();
@@ -336,6 +337,7 @@ pub async fn published_file(
     (id, file): (&str, &str),
     headers: &HeaderMap,
 ) -> Answer {
+    let reader = service.reader(asker);
     let known = service.releases(asker).await?;
     let missing = || Problem::not_found("there is no such release or file for this login");
     // Only names that are in both the ledger and the folder are ever opened.
@@ -358,7 +360,6 @@ pub async fn published_file(
         asked.headers_mut().insert(header::RANGE, range.clone());
     }
     let response = file.try_call(asked).await.map_err(|_| missing())?.into_response();
-    let reader = service.reader(asker);
     let mut response = response.map(|file| {
         let parts = file.into_data_stream().map_err(io::Error::other);
         Body::from_stream(parts.map(move |part| {

@@ -5,7 +5,10 @@ mod host_name;
 mod locks;
 mod maps;
 mod recall;
+mod sessions;
+mod sources;
 mod trust;
+mod watch;
 
 use std::collections::BTreeMap;
 use std::io::Cursor;
@@ -21,7 +24,8 @@ pub use self::address::{check_address, connect};
 use self::locks::{attempt, empty, identify};
 pub use self::maps::places;
 use self::maps::{draw, is_drawn, is_there, kind, views};
-pub use self::recall::{recall, recall_from};
+pub use self::recall::{pause_watch, recall, recall_from};
+pub(crate) use self::watch::watch;
 pub use query::split::quoted;
 
 /// The schema that has everything that was published.
@@ -158,6 +162,9 @@ pub async fn copy_from(
             differs: true,
             state,
         }));
+    }
+    if !is_check {
+        sources::record(&work, sources).await?;
     }
     let end = if is_check { work.rollback().await } else { work.commit().await };
     end.map_err(|it| refused(&it))?;

@@ -210,6 +210,7 @@ impl Service {
         }
         // The first user need not wait for the manifests. A release that cannot be read is reported to those who ask for it.
         drop(service.tables(Database::Released).await);
+        crate::mirror::watch(run);
         // A rule that is changed while nobody asks is noted too.
         std::thread::spawn(|| {
             loop {

@@ -7,6 +7,14 @@ use super::{Agreement, Licence, Organisation, file};
 use crate::error::Result;
 use crate::name::Name;
 
+/// What every agreement gives beyond its places, months and products, because its figures cannot be made without it.
+#[doc(hidden)]
+pub const DISCLOSURE: &str = "\
+A population weight is the census's adults for each customer where a row's people live. So weights and population
+figures tell how many customers live there, also in other places and months than those of this agreement.
+A row about two places, such as a trip, is shown if either is agreed. The accuracy of a table, and which pairs
+of places it lists, follow from earlier releases.";
+
 /// The terms of a new agreement; [`Agreement`] and [`super::Terms`] say what each means.
 #[derive(Clone, Debug)]
 pub struct Draft {
@@ -101,7 +109,9 @@ impl Draft {
             ("licence.url", self.licence.as_ref().map(|it| quoted(&it.url))),
             ("twin_evaluated", self.twin_evaluated.map(|it| it.to_string())),
         ];
-        keys.into_iter().filter_map(|(key, value)| Some(format!("{key} = {}\n", value?))).collect()
+        let keys =
+            keys.into_iter().filter_map(|(key, value)| Some(format!("{key} = {}\n", value?)));
+        DISCLOSURE.lines().map(|line| format!("# {line}\n")).chain(keys).collect()
     }
 }
 

@@ -3,15 +3,19 @@
 //! A download is an entry of the ledger before a byte is sent. The same file again on the same day is no new entry, so
 //! nobody can make the ledger grow by asking. Source: governance §2.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
 use error::Code;
-use ledger::{BOTH, Download, History, Record};
+use ledger::disk::Machine;
+use ledger::{Download, History, Record};
 use serde::Serialize;
 
 use super::life::own_lives;
 use super::life::{Life, lives};
 use super::own_releases::ever_published;
+use super::visibility::{Sight, visible_releases};
+use crate::publish::read_manifest;
 use crate::run::{Run, Use};
 use error::{Error, Result};
 use planning::partner::Partner;
@@ -84,11 +88,10 @@ impl Run<'_> {
     pub fn offered(&self, partner: &Partner) -> Result<Vec<Life>> {
         self.allow(partner, &Use::default())?;
         let history = self.history()?;
-        let is_open = |it: &Life| {
-            it.is_readable()
-                && (partner.authority.is_none() || history.decisions().approvals(&it.plan) >= BOTH)
-                && self.covers(partner, (&it.product, &it.period))
-        };
+        let visible = visible_releases(&history, partner);
+        let visible: BTreeSet<&String> = visible.iter().map(|it| &it.release.release).collect();
+        let is_open =
+            |it: &Life| visible.contains(&it.id) && self.covers(partner, (&it.product, &it.period));
         Ok(lives(&history)
             .into_iter()
             .chain(own_lives(&history, partner))
@@ -169,15 +172,70 @@ impl Run<'_> {
         Ok(())
     }
 
+    /// The files of some releases that a caller who passes [`Self::allow_files`] still may not have, by release.
+    ///
+    /// With a file go its proof and that of the whole folder, so that the verifier checks the rest one by one.
+    ///
+    /// # Errors
+    /// A fault when the ledger cannot be read, and for each release that differs from what was published.
+    #[doc(hidden)]
+    pub fn withheld_files_of(
+        &self,
+        partner: &Partner,
+        is_wanted: impl Fn(&str) -> bool,
+    ) -> Result<BTreeMap<String, Result<Vec<String>>>> {
+        let (history, mut all) = (self.history()?, BTreeMap::new());
+        for visible in visible_releases(&history, partner) {
+            let ledger::Publication { release, manifest_hash, .. } = visible.release;
+            if !is_wanted(release) {
+                continue;
+            }
+            let folder = self.instance.published_dir(&visible.charge.subject).join(release);
+            let sight = Sight {
+                is_partner: partner.months.is_some(),
+                barred_days: visible.barred_days,
+                ..Sight::default()
+            };
+            let closed = read_manifest(&Machine, &folder, manifest_hash)
+                .and_then(|manifest| sight.closed_files(&folder, &manifest));
+            let with_proofs =
+                |file: String| [register::proof_of(&file), register::PROOF.to_owned(), file];
+            all.insert(
+                release.clone(),
+                closed.map(|files| files.into_iter().flat_map(with_proofs).collect()),
+            );
+        }
+        Ok(all)
+    }
+
+    /// The same of one release that the caller is offered.
+    ///
+    /// # Errors
+    /// As [`Self::withheld_files_of`].
+    #[doc(hidden)]
+    pub fn withheld_files(&self, partner: &Partner, release: &str) -> Result<Vec<String>> {
+        self.withheld_files_of(partner, |id| id == release)?
+            .remove(release)
+            .unwrap_or(Ok(Vec::new()))
+    }
+
     /// Records that a caller receives a file of a release, or an export of it; to be called before a byte is sent.
     ///
     /// # Errors
-    /// As [`Self::allow_files`] and [`Self::download_rows`]; `I64` for a name that no file has.
+    /// As [`Self::allow_files`] and [`Self::download_rows`]; `I64` for a name that no file has; `A07` for a file
+    /// with figures from outside the agreement.
     pub fn download_file(&self, partner: &Partner, release: &str, file: &str) -> Result<()> {
         self.allow_files(partner)?;
         let is_plain = |it: char| it.is_ascii_alphanumeric() || "._-".contains(it);
         if file.is_empty() || file.len() > NAME_LONGEST || !file.chars().all(is_plain) {
             return Err(Error::input(Code::I64, "no release has a file of this name"));
+        }
+        if self.withheld_files(partner, release)?.iter().any(|name| name == file) {
+            let what = format!(
+                "{file} covers figures from a month outside the agreement, or from a withdrawn release"
+            );
+            return Err(Error::policy(Code::A07, what)
+                .remedy("query released tables in SQL, which return the other figures"));
         }
         self.download(partner, release, file)
     }

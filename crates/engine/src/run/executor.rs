@@ -18,6 +18,7 @@ use error::Code;
 use ledger::disk::Disk;
 use ledger::{ChargeError, ChargeId, ChargeRequest, Correction, History, Ledger, Rules, Subject};
 use privacy::{Accountant, Budget, Entropy, Overspent, Spending, Strata};
+use publication::baselines::BaselineDays;
 use publication::grid::Grid;
 use publication::{
     Manifest, Metrics, Missing, Period, PlaceErrors, Publication, Sheet, View, Weighted,
@@ -203,7 +204,10 @@ impl Executor<'_> {
                 None => publish::metrics(&released.plan, &sheet, &manifest),
             };
             if let Some(growth) = growth {
-                growth.baselines.add_of_method(manifest.method, &sheet, &mut metrics);
+                let days = growth.baselines.add_with_days(manifest.method, &sheet, &mut metrics);
+                if metrics != Metrics::default() {
+                    draft.write(BaselineDays::FILE, &days.to_json()?, &mut manifest)?;
+                }
             }
             self.market_shares.inspect(|it| publish::on_all_networks(it, &sheet, &mut metrics));
             if metrics != Metrics::default() {

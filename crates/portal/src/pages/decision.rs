@@ -162,7 +162,7 @@ async fn confirmed(visit: &Arc<Visit>) -> Answer<()> {
             let (name, from) = (Some(user.name.as_str()), Some(visit.from.address()));
             accounts.trail().note(*happened, name, from, Some(what)).map_err(of_access)?;
         }
-        if step == Step::Withdraw {
+        if matches!(step, Step::Withdraw | Step::Agreement) {
             recall(run.instance)?;
         }
         Ok(done.is_some())

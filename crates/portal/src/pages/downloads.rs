@@ -99,7 +99,7 @@ pub async fn file(
     Ok(saved(&format!("{id}-{name}"), file))
 }
 
-/// All files of a release with its proof, as the verifier takes them.
+/// All files of a release that the reader may have, with their proofs, as the verifier takes them.
 pub async fn archive(Extension(visit): Visiting, Path(id): Path<String>) -> Answer<Response> {
     let (reader, service) = (visit.reader()?, visit.portal.service);
     service
@@ -110,9 +110,12 @@ pub async fn archive(Extension(visit): Visiting, Path(id): Path<String>) -> Answ
         .ok_or_else(Refusal::not_found)?;
     let (names, folder) = (service.files(&id).await?, service.run().folder(&id));
     service.download(&reader, (&id, "release.zip")).await?;
-    let packed = service.reading(&reader, move |_, _| {
+    let release = id.clone();
+    let packed = service.reading(&reader, move |_, partner| {
+        let withheld = service.run().withheld_files(partner, &release)?;
         let read = |name: &String| Ok((name.clone(), std::fs::read(folder.join(name))?));
-        zipped(names.iter().map(read)).map_err(|cause| io_error("pack", &folder, &cause))
+        zipped(names.iter().filter(|name| !withheld.contains(name)).map(read))
+            .map_err(|cause| io_error("pack", &folder, &cause))
     });
     Ok(attachment(&format!("{id}.zip"), ZIP, service.delivered(&reader, packed.await?)?))
 }

@@ -127,7 +127,7 @@ pub fn release(visit: &Visit, partner: &Partner, of: &Manifest) -> Value {
         "synthetic": of.synthetic, "floor": of.floor, "rho": of.cost()[0], "epsilon": of.epsilon,
         "delta": of.epsilon_delta, "coverage": of.coverage,
         "cells": is_whole.then(|| [of.cells_released, of.cells_measured()]),
-        "files": is_whole.then(|| service.files_of(&of.id)),
+        "files": is_whole.then(|| service.files_for(partner, |id| id == of.id).ok()?.remove(&of.id)),
         "exports": super::downloads::licence(visit).map(|_| super::downloads::exports(of)),
         "agreement": agreement.map(|it| json!({ "purposes": it.purposes, "expires": it.expires, "licence": it.terms.licence })),
         "has_twin": visit.portal.options.twin.is_some(),

@@ -4,12 +4,12 @@
 
 use access::Officer;
 use engine::run::{BriefFigures, BriefRequest, BriefStage, Partner, Run};
+use engine::visibility::AuthorityLimit;
 use error::{Code, Error, Result};
 use publication::dimension::Dimension;
 use serde_json::{Map, Value, json};
 
 use super::request::{EventRequest, districts_around};
-use crate::released::authority::AuthorityLimit;
 
 /// The only keys of a report that an authority gets, so that a new one stays away from it.
 const KEYS: [&str; 9] = [

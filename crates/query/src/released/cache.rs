@@ -6,12 +6,12 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use bytes::Bytes;
 use engine::publish;
+use engine::visibility::AuthorityLimit;
 use ledger::disk::Machine;
 use publication::scan::ReleaseFiles;
 use reference::Geography;
 
 use super::Listed;
-use super::authority::AuthorityLimit;
 use crate::error::Result;
 
 /// 200 MB: the size of the packed months that are cached. A national year of all products takes about as much.

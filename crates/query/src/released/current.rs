@@ -7,9 +7,9 @@ use publication::grid::Grid;
 use publication::pools::ReleasePools;
 use publication::{Manifest, Metric, Metrics, Weighted};
 
+use super::columns;
 use super::part::Part;
 use super::table::{Table, TableFile};
-use super::{columns, metrics};
 use crate::described::Described;
 use crate::error::Result;
 
@@ -71,9 +71,7 @@ impl Current {
         let mut rows = Vec::new();
         for Part { files, sight, .. } in self.parts_of(month).filter(|_| self.twin.is_none()) {
             let own = Metrics::read(&|it| std::fs::read(it), &files.folder, &files.manifest)?.rows;
-            rows.extend(own.into_iter().filter(|it| {
-                metrics::is_open(it, sight.places.as_deref(), sight.limit.as_deref())
-            }));
+            rows.extend(own.into_iter().filter(sight.metric_test(&files.folder, &files.manifest)?));
         }
         Ok(rows)
     }

@@ -1,6 +1,6 @@
 //! A table that is free to read. It holds no rows: each scan reads them from the files of its releases.
 //!
-//! Claim: a scan returns only what the reader's agreement covers. Every row passes [`super::part::Sight`], and a cached
+//! Claim: a scan returns only what the reader's agreement covers. Every row passes [`engine::visibility::Sight`], and a cached
 //! month is found only by a version that includes the reader's limits.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
@@ -11,16 +11,17 @@ use arrow::array::{Array, AsArray, RecordBatch};
 use arrow::datatypes::{Schema, SchemaRef};
 use bytes::Bytes;
 use error::Code;
-use publication::Metric;
+use publication::Period;
+use publication::baselines::first_day_searched;
 use publication::combined::windows;
-use publication::dimension::{self, Dimension};
+use publication::dimension::Dimension;
 use publication::scan::{Cells, Column, TakeRow, push_csv_line};
 
 use super::batches::BatchBuilder;
 use super::cache::Tables;
 use super::columns::{NAME_SUFFIX, level_names};
+use super::combined;
 use super::part::Part;
-use super::{combined, metrics};
 use crate::described::Described;
 use crate::error::{Error, Result};
 use crate::fixed::{Fixed, packed};
@@ -46,7 +47,8 @@ pub(super) enum Contents {
     Cells,
     /// The published cells of one level.
     Level(String),
-    Metrics,
+    /// With all releases of the product, which baselines may be made of.
+    Metrics(Arc<[Part]>),
     /// Weeks, quarters and years, which take the place of months.
     Combined,
     List(Fixed),
@@ -57,6 +59,9 @@ pub(super) enum Contents {
 pub(super) struct Reader {
     /// A digest of the reader's limits.
     pub limits: String,
+    /// The codes of the agreement's places; none for all places.
+    pub areas: Vec<String>,
+    pub is_authority: bool,
     pub places: Arc<[Placed]>,
     pub names: OnceLock<HashMap<String, String>>,
 }
@@ -87,6 +92,19 @@ pub struct TableMonth {
     cells_by_level: BTreeMap<String, u64>,
 }
 
+/// What the rows of one period of a table are made from, so that a copy of them can be recalled.
+#[derive(Clone, Debug)]
+pub struct PeriodSources {
+    /// Their `period`: a month, week, quarter or year.
+    pub period: String,
+    /// The ids of the releases.
+    pub releases: Vec<String>,
+    /// The codes of the places that they were chosen for; none for all places.
+    pub areas: Vec<String>,
+    /// Whether they were chosen for a public authority.
+    pub is_coarse: bool,
+}
+
 impl TableMonth {
     /// About how many rows it has in one level or in all, hidden ones included, before the reader's limits.
     #[doc(hidden)]
@@ -111,6 +129,44 @@ impl FreeTable {
         }
     }
 
+    /// Each release with each period that it gives rows to.
+    fn periods(&self) -> impl Iterator<Item = (&Part, String)> {
+        self.parts.iter().flat_map(|part| {
+            let periods = match self.contents {
+                Contents::Combined => windows(&part.files),
+                Contents::Cells | Contents::Level(_) | Contents::Metrics(_) | Contents::List(_) => {
+                    vec![part.listed.period.clone()]
+                }
+            };
+            periods.into_iter().map(move |period| (part, period))
+        })
+    }
+
+    /// What each of its periods is made from; a public list has none.
+    #[must_use]
+    pub fn sources(&self) -> Vec<PeriodSources> {
+        let mut by_period = BTreeMap::<String, BTreeSet<&String>>::new();
+        for (part, period) in self.periods() {
+            let (releases, manifest) = (by_period.entry(period).or_default(), &part.files.manifest);
+            releases.insert(&manifest.id);
+            if let (Contents::Metrics(all), Some(_), Ok(month)) =
+                (&self.contents, &manifest.series, manifest.period.parse())
+            {
+                let searched =
+                    Period::of(first_day_searched(month)).to_string()..=manifest.period.clone();
+                let earlier = all.iter().filter(|other| searched.contains(&other.listed.period));
+                releases.extend(earlier.map(|other| &other.files.manifest.id));
+            }
+        }
+        let sources = by_period.into_iter().map(|(period, releases)| PeriodSources {
+            period,
+            releases: releases.into_iter().cloned().collect(),
+            areas: self.reader.areas.clone(),
+            is_coarse: self.reader.is_authority,
+        });
+        sources.collect()
+    }
+
     /// Its months; a list has one without a name.
     ///
     /// # Errors
@@ -122,20 +178,16 @@ impl FreeTable {
             month.version += list.digest().map_err(unwritten)?;
             month.published = u64::try_from(list.rows().num_rows()).unwrap_or(u64::MAX);
         }
-        let periods = self.parts.iter().flat_map(|part| {
-            let periods = match self.contents {
-                Contents::Combined => windows(&part.files),
-                _ => vec![part.listed.period.clone()],
-            };
-            periods.into_iter().map(move |period| (part, period))
-        });
-        for (Part { listed, files, .. }, period) in periods {
+        for (Part { listed, files, .. }, period) in self.periods() {
             let month = months.entry(Some(period.clone())).or_default();
             if period != listed.period {
                 // A week and a quarter may come from the same releases.
                 month.version += &period;
             }
             month.version += &format!("{} {} ", listed.digest, listed.is_superseded);
+            if matches!(self.contents, Contents::Metrics(_)) {
+                month.version += &format!("{:?} ", listed.barred_days);
+            }
             let tables = files.manifest.marginals.iter().filter(|it| it.cells_in_code_list > 0);
             month.published += match &self.contents {
                 Contents::Level(level) => {
@@ -153,7 +205,7 @@ impl FreeTable {
                     files.manifest.cells_released
                 }
                 Contents::Combined => files.manifest.cells_released,
-                Contents::Metrics | Contents::List(_) => files.metrics_estimate(),
+                Contents::Metrics(_) | Contents::List(_) => files.metrics_estimate(),
             };
         }
         let columns: Vec<&String> =
@@ -227,7 +279,7 @@ impl FreeTable {
             Contents::Cells => (slice.level.as_deref(), slice.cells),
             Contents::List(list) => return scan_list(list.rows(), columns, take),
             Contents::Level(level) => (Some(level.as_str()), Cells::Published),
-            Contents::Metrics | Contents::Combined => (None, Cells::Published),
+            Contents::Metrics(_) | Contents::Combined => (None, Cells::Published),
         };
         let levels = level_names(&self.parts);
         let names: Vec<_> = columns.fields().iter().map(|it| levels.plain(it.name())).collect();
@@ -241,15 +293,11 @@ impl FreeTable {
         let of_month =
             |it: &&Part| slice.month.as_ref().is_none_or(|month| *month == it.listed.period);
         for part in self.parts.iter().filter(of_month) {
-            let Part { files, sight, .. } = part;
             let columns: Vec<Column<'_>> = names.iter().map(|it| self.column(part, it)).collect();
-            if matches!(self.contents, Contents::Metrics) {
-                let is_open: &dyn Fn(&Metric) -> bool =
-                    &|it| metrics::is_open(it, sight.places.as_deref(), sight.limit.as_deref());
-                let is_limited = sight.places.is_some() || sight.limit.is_some();
-                files.scan_metrics(is_limited.then_some(is_open), &columns, take)?;
+            if matches!(self.contents, Contents::Metrics(_)) {
+                part.scan_metrics(&columns, take)?;
             } else {
-                scan_cells(part, (level, cells), columns, take)?;
+                part.scan(level, cells, columns, take)?;
             }
         }
         Ok(())
@@ -267,39 +315,9 @@ impl FreeTable {
             "superseded" => {
                 Column::Constant(Some(if part.listed.is_superseded { "true" } else { "false" }))
             }
-            _ if part.sight.hides(name) => Column::Constant(None),
             _ => Column::Named(name.to_owned()),
         }
     }
-}
-
-/// The cells of a release that its reader may see, without the reach of groups that live elsewhere.
-fn scan_cells(
-    Part { files, sight, .. }: &Part,
-    (level, cells): (Option<&str>, Cells),
-    mut columns: Vec<Column<'_>>,
-    take: TakeRow<'_>,
-) -> Result<()> {
-    let needs_own_home: Vec<bool> = columns
-        .iter()
-        .map(|column| matches!(column, Column::Named(name) if sight.needs_own_home(name)))
-        .collect();
-    if !needs_own_home.contains(&true) {
-        return sight.filtered(|filter| files.scan(level, cells, filter, &columns, take));
-    }
-    // The homes are read after the wanted columns, and cut off again.
-    let homes: Vec<Dimension> = dimension::ALL.into_iter().filter(|key| key.is_home()).collect();
-    columns.extend(homes.iter().map(|key| Column::Named(key.name().to_owned())));
-    let take_shown: TakeRow<'_> = &mut |row| {
-        let (wanted, labels) = row.split_at(needs_own_home.len());
-        let mut labels = homes.iter().zip(labels);
-        if labels.any(|(key, label)| label.is_some_and(|label| sight.is_own(*key, label))) {
-            return take(wanted);
-        }
-        let shown = wanted.iter().zip(&needs_own_home);
-        take(&shown.map(|(value, is_hidden)| value.filter(|_| !is_hidden)).collect::<Vec<_>>())
-    };
-    sight.filtered(|filter| files.scan(level, cells, filter, &columns, take_shown))
 }
 
 /// The dimensions of each level, as the first release that has it splits it; and whether some level lacks the hour.

@@ -78,21 +78,20 @@ impl NewestTable {
 
     /// Whether the reader's agreement leaves out none of its rows.
     pub const fn is_whole(&self) -> bool {
-        self.part.sight.places.is_none() && self.part.sight.limit.is_none()
+        self.part.sight.has_all_cells()
     }
 
     /// The published values of a column, by the labels of [`Self::by`]; none if the release is damaged.
     pub fn figures(&self, column: &str) -> HashMap<Vec<String>, f64> {
         let names = std::iter::once(column).chain(self.by.iter().map(|it| it.name()));
         let columns: Vec<Column<'_>> = names.map(|it| Column::Named(it.to_owned())).collect();
-        let (Part { files, sight, .. }, mut figures) = (&self.part, HashMap::new());
-        let scanned = sight.filtered(|filter| {
-            files.scan(Some(&self.record.name), Cells::Published, filter, &columns, &mut |row| {
+        let mut figures = HashMap::new();
+        let scanned =
+            self.part.scan(Some(&self.record.name), Cells::Published, columns, &mut |row| {
                 let labels = row[1..].iter().map(|it| it.unwrap_or_default().to_owned()).collect();
                 figures.extend(row[0].and_then(|it| it.parse().ok()).map(|it: f64| (labels, it)));
                 Ok(())
-            })
-        });
+            });
         scanned.map(|()| figures).unwrap_or_default()
     }
 

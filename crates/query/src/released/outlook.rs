@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 use access::{Agreement, Use};
 use engine::run::{Partner, Places, Run};
+use engine::visibility::has_months_of;
 use planning::product;
 use serde::Serialize;
 
@@ -105,7 +106,9 @@ pub fn outlook(run: &Run<'_>, agreement: &Agreement) -> Result<Outlook> {
         if own.current(product, false)?.map(|it| has_numbers(&it)).transpose()? == Some(true) {
             return Ok(Prospect::Shown);
         }
-        all.manifests.retain(|it| agreement.periods.contains(&it.period));
+        all.manifests.retain(|it| {
+            it.period.parse().is_ok_and(|month| has_months_of(&partner, product, month))
+        });
         let within = |places: Option<Places>, coarse: bool| {
             let (mut limited, places) = (all.clone(), places.map(Arc::new));
             for part in &mut limited.parts {

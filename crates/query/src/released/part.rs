@@ -1,17 +1,15 @@
-//! One release as a reader may see it. SQL and pages both take their limits from here.
+//! One release with its reader's limits. SQL and pages read releases only as such parts.
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use engine::publish::month::days_of;
-use engine::run::Places;
-use publication::dimension::Dimension;
-use publication::grid::{Grid, LabelFilter, LabelTest};
-use publication::scan::ReleaseFiles;
-use publication::{Period, SHARE_COLUMNS};
+use engine::visibility::Sight;
+use publication::grid::Grid;
+use publication::scan::{Cells, Column, ReleaseFiles, TakeRow};
+use publication::{Metric, Period};
 
 use super::Listed;
-use super::authority::AuthorityLimit;
+use crate::error::Result;
 
 #[derive(Clone, Debug)]
 pub(super) struct Part {
@@ -20,59 +18,51 @@ pub(super) struct Part {
     pub sight: Sight,
 }
 
-/// The rows and columns of a release that are shown.
-#[derive(Clone, Debug, Default)]
-pub(super) struct Sight {
-    /// The places of the reader's agreement; all if absent.
-    pub places: Option<Arc<Places>>,
-    /// The limit of a public authority.
-    pub limit: Option<Arc<AuthorityLimit>>,
-    /// The days of a series that another release speaks for.
-    pub other_days: BTreeSet<String>,
-}
-
-impl Sight {
-    /// Whether a row may have this label.
-    pub fn allows(&self, key: Dimension, label: &str) -> bool {
-        self.limit.as_ref().is_none_or(|it| it.allows(key, label))
-            && !(key == Dimension::Day && self.other_days.contains(label))
-    }
-
-    /// Works with the filter of its rows: all labels are allowed, and one is a place of the agreement.
-    pub fn filtered<T>(&self, work: impl FnOnce(LabelFilter<'_>) -> T) -> T {
-        let allows: LabelTest<'_> = &|key, label| self.allows(key, label);
-        let is_own: LabelTest<'_> = &|key, label| self.is_own(key, label);
-        work(LabelFilter {
-            every: (self.limit.is_some() || !self.other_days.is_empty()).then_some(allows),
-            any: self.places.is_some().then_some(is_own),
-        })
-    }
-
-    /// Whether a column is NULL for a reader of some places: a group's share of a site's people would reveal the
-    /// site's total over all places.
-    pub fn hides(&self, column: &str) -> bool {
-        self.places.is_some() && SHARE_COLUMNS.contains(&column) && !is_of_reach(column)
-    }
-
-    /// Whether a column is NULL except in rows that have a home in the reader's places.
-    ///
-    /// A reach is a share of the row's group wherever it went. For a reader of LS1, the reach of a site among the
-    /// residents of LS1 is open. The reach of LS1 among all women would reveal the women of all places.
-    pub fn needs_own_home(&self, column: &str) -> bool {
-        self.places.is_some() && is_of_reach(column)
-    }
-
-    /// Whether a label is one of the reader's places.
-    pub fn is_own(&self, key: Dimension, label: &str) -> bool {
-        self.places.as_ref().is_some_and(|places| places.hold(key, label))
-    }
-}
-
-fn is_of_reach(column: &str) -> bool {
-    SHARE_COLUMNS.contains(&column) && column.starts_with("reach")
-}
-
 impl Part {
+    /// Passes on the cells of one table, or of all, that its reader may see. A figure that is closed to the reader is NULL.
+    pub fn scan(
+        &self,
+        level: Option<&str>,
+        cells: Cells,
+        mut columns: Vec<Column<'_>>,
+        take: TakeRow<'_>,
+    ) -> Result<()> {
+        let Self { files, sight, .. } = self;
+        let mut needed_roles = vec![None; columns.len()];
+        for (column, role) in columns.iter_mut().zip(&mut needed_roles) {
+            match column {
+                Column::Named(name) if sight.hides(name) => *column = Column::Constant(None),
+                Column::Named(name) => *role = sight.needs_own_place(name),
+                Column::Constant(_) | Column::PlaceName(..) => {}
+            }
+        }
+        if needed_roles.iter().all(Option::is_none) {
+            return sight.filtered(|filter| files.scan(level, cells, filter, &columns, take));
+        }
+        // The keys are read after the wanted columns, and cut off again.
+        columns.extend(files.keys().iter().map(|key| Column::Named(key.name().to_owned())));
+        let take_shown: TakeRow<'_> = &mut |row| {
+            let (wanted, labels) = row.split_at(needed_roles.len());
+            let has_own_place = |role| {
+                files.keys().iter().zip(labels).any(|(key, label)| {
+                    key.role() == Some(role) && label.is_some_and(|label| sight.is_own(*key, label))
+                })
+            };
+            let shown = wanted.iter().zip(&needed_roles);
+            let shown = shown.map(|(value, role)| value.filter(|_| role.is_none_or(has_own_place)));
+            take(&shown.collect::<Vec<_>>())
+        };
+        sight.filtered(|filter| files.scan(level, cells, filter, &columns, take_shown))
+    }
+
+    /// Passes on the metrics that its reader may see.
+    pub fn scan_metrics(&self, columns: &[Column<'_>], take: TakeRow<'_>) -> Result<()> {
+        let Self { files, sight, .. } = self;
+        let is_open: &dyn Fn(&Metric) -> bool =
+            &sight.metric_test(&files.folder, &files.manifest)?;
+        files.scan_metrics((!sight.has_all_metrics()).then_some(is_open), columns, take)
+    }
+
     /// Whether its files list only published cells.
     pub fn has_grid(&self) -> bool {
         self.files.manifest.files.contains_key(Grid::FILE)

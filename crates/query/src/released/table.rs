@@ -20,6 +20,7 @@ use arrow::buffer::BooleanBuffer;
 use arrow::compute::{cast, concat_batches, max, nullif, take_record_batch};
 use arrow::datatypes::{DataType, Field, Int32Type, Int64Type, Schema, SchemaRef};
 use bytes::Bytes;
+use engine::visibility::Sight;
 use error::Code;
 use parquet::arrow::ProjectionMask;
 use parquet::arrow::arrow_reader::{
@@ -30,7 +31,6 @@ use publication::dimension::{self, Dimension};
 use publication::grid::{Grid, GridCells, LabelFilter};
 use reference::Levels;
 
-use super::part::Sight;
 use crate::error::{Error, Result};
 
 const LEVEL: &str = "level";
@@ -382,7 +382,7 @@ impl Selected<'_> {
     }
 
     /// For each row, whether one of some keys is a place of the partner.
-    fn has_own_place(&self, is_chosen: fn(Dimension) -> bool) -> Result<BooleanBuffer> {
+    fn has_own_place(&self, is_chosen: impl Fn(Dimension) -> bool) -> Result<BooleanBuffer> {
         let TableFile { keys, sight, .. } = self.file;
         let mut is_own = BooleanBuffer::new_unset(self.rows.row_count());
         for &key in keys.iter().filter(|key| is_chosen(**key)) {
@@ -407,9 +407,9 @@ impl Selected<'_> {
         let shown = batch.columns().iter().zip(schema.fields()).map(|(column, field)| {
             if sight.hides(field.name()) {
                 Ok(new_null_array(column.data_type(), column.len()))
-            } else if sight.needs_own_home(field.name()) {
-                let lives_elsewhere = !&self.has_own_place(Dimension::is_home)?;
-                nullif(column, &BooleanArray::new(lives_elsewhere, None)).map_err(broken)
+            } else if let Some(role) = sight.needs_own_place(field.name()) {
+                let is_elsewhere = !&self.has_own_place(|key| key.role() == Some(role))?;
+                nullif(column, &BooleanArray::new(is_elsewhere, None)).map_err(broken)
             } else {
                 Ok(Arc::clone(column))
             }

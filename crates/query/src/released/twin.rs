@@ -12,12 +12,13 @@ use arrow::compute::cast;
 use arrow::datatypes::{Field, Schema};
 use csv::StringRecord;
 use engine::run::{Partner, Run};
+use engine::visibility::Sight;
 use error::Code;
 use parquet::arrow::ArrowWriter;
 use planning::product;
 use publication::{HIDDEN, Manifest};
 
-use super::part::{Part, Sight};
+use super::part::Part;
 use super::{Current, Released, Table};
 use crate::error::{Error, Result};
 
@@ -56,7 +57,10 @@ impl Current {
         let file = parquet(&columns, |column| rows.column(column, manifest, twin.stands_for));
         let limit = Some(all.tables.limit(&all.geography, &manifest.coverage));
         let part = real.parts.iter().find(|it| it.files.manifest.id == manifest.id);
-        let part = part.map(|it| Part { sight: Sight { limit, ..Sight::default() }, ..it.clone() });
+        let part = part.map(|it| Part {
+            sight: Sight { is_partner: true, limit, ..Sight::default() },
+            ..it.clone()
+        });
         Ok(Some(Self {
             product: real.product,
             manifests: vec![Manifest {

@@ -3,7 +3,7 @@
 use std::fmt::Write;
 use std::path::Path;
 
-use access::Clients;
+use access::{Clients, DISCLOSURE};
 use clap::Subcommand;
 use engine::run::{Checked, Proposal, agreements, of_access};
 use error::{Code, Error, Result};
@@ -38,7 +38,8 @@ impl Agreement {
         let policy = Policy::read(&instance)?;
         if let Self::Approve { partner, deciding } = self {
             let own = Clients::of(&instance.root).to_approve(&partner).map_err(of_access)?;
-            return deciding.approve((&instance, &policy), Proposal::Agreement(&own), output);
+            deciding.approve((&instance, &policy), Proposal::Agreement(&own), output)?;
+            return server::mirror::recall(&instance).map(drop);
         }
         if let Self::List = self {
             return list(&instance, &policy, output);
@@ -120,5 +121,5 @@ fn text(all: &[(Checked, Outlook)]) -> String {
         let expires = it.agreement.as_ref().map_or(String::new(), |it| it.expires.to_string());
         let _ = writeln!(text, "{}: valid until {expires}; {outlook}", it.file.display());
     }
-    text
+    format!("{text}\nUnder each agreement:\n{DISCLOSURE}")
 }

@@ -2,7 +2,7 @@
 //!
 //! An officer enters the password; the ledger keeps who, when, why and the digest of what was approved.
 
-use access::{Accounts, Happened, Officer};
+use access::{Accounts, DISCLOSURE, Happened, Officer};
 use clap::Args;
 use engine::run::{
     PolicyDifference, PolicyEffect, Program, Proposal, Run, all_lives, notices, of_access,
@@ -151,6 +151,10 @@ impl Deciding {
                 let outlook = with_run(instance, policy, |run| query::outlook(&run, it))?;
                 let text = it.text.trim_end();
                 Output::note(&format!("you approve this agreement:\n{text}\n\n{outlook}"));
+                // An agreement that was written by hand may lack it.
+                if !DISCLOSURE.lines().all(|line| text.contains(line)) {
+                    Output::note(DISCLOSURE);
+                }
             }
             Proposal::Thaw(it) => Output::note(&format!("you end this freeze: {}", it.reason)),
             Proposal::Release(id) => {

@@ -14,8 +14,8 @@ use planning::policy::Policy;
 use query::{Database, QuerySession, SnapshotCache};
 use serde_json::json;
 use server::mirror::{
-    Copied, EVERYTHING, RowSources, Schema, State, Table, connect, copy_from, places, reader_of,
-    recall_from, spelt,
+    Copied, EVERYTHING, RowSources, Schema, State, Table, connect, copy_from, pause_watch, places,
+    reader_of, recall_from, spelt,
 };
 use vault::Vault;
 use vault::instance::Instance;
@@ -59,7 +59,7 @@ impl Mirror {
         let policy = policy?;
         if !is_check && instance.config.run.mirror.is_none() {
             Output::note(
-                "a freeze or a withdrawal reaches this copy at once only if `[run] mirror` names it",
+                "a freeze, a withdrawal or the end of an agreement reaches this copy at once only if `[run] mirror` names it",
             );
         }
         let code_hash = code_hash()?;
@@ -114,6 +114,9 @@ pub fn update(
     address: &str,
     is_check: bool,
 ) -> Result<(Vec<Copied>, Option<Error>)> {
+    let _paused = (!is_check).then(|| pause_watch(run.instance));
+    // Access ends first: a copy takes minutes, may fail, and ends no session.
+    let recalled = if is_check { Ok(0) } else { recall_from(run.instance, address) };
     let mut sources = RowSources::new();
     let (schemas, left_out) = schemas(run, &mut sources)?;
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
@@ -126,7 +129,7 @@ pub fn update(
         // A freeze or a withdrawal may have come while the tables were written.
         recall_from(run.instance, address)?;
     }
-    Ok((copied, left_out))
+    recalled.map(|_| (copied, left_out))
 }
 
 /// What is to be there: everything, and for each partner what its agreement gives today; and why a partner gets nothing.

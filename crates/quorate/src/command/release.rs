@@ -22,6 +22,7 @@ use ledger::State;
 use planning::policy::{Approval, Policy};
 use planning::product;
 use privacy::Budget;
+use publication::baselines::BaselineDays;
 use publication::grid::Grid;
 use publication::pools::ReleasePools;
 use publication::{Manifest, Period, about};
@@ -228,13 +229,20 @@ impl ExportArguments {
             publisher: &instance.config.name,
             summary: summary(&publication.manifest.product)?,
         };
-        let files = formats::files(&publication, about, licence, geography)?;
-        if let Some(partner) = &self.partner {
-            let partner = Partner::of(
-                instance,
-                policy,
-                Party::buyer(Name::new(partner).map_err(of_access)?),
-            )?;
+        let partner = match &self.partner {
+            Some(name) => {
+                Partner::of(instance, policy, Party::buyer(Name::new(name).map_err(of_access)?))?
+            }
+            None => Partner::operator(),
+        };
+        let withheld = with_run(instance, policy, |run| run.withheld_files(&partner, id))?;
+        let files = formats::files_without(&withheld, &publication, about, licence, geography)?;
+        if !withheld.is_empty() {
+            Output::note(
+                "files with figures from a withdrawn release, or from a month outside the agreement, are left out",
+            );
+        }
+        if self.partner.is_some() {
             with_run(instance, policy, |run| run.download_file(&partner, id, "export"))?;
         }
         // Written under a temporary name, then renamed, so that nobody sees a partial export.
@@ -258,6 +266,7 @@ fn title(file: &formats::File) -> &'static str {
     match file.path.as_str() {
         Grid::FILE => "Code lists, from which the hidden cells follow (JSON)",
         ReleasePools::FILE => "Which pairs of places are counted together in pools (JSON)",
+        BaselineDays::FILE => "The days that each baseline is made of (JSON)",
         _ => file.kind.title(),
     }
 }

@@ -112,7 +112,11 @@ impl User {
             Act::Disable { name } => {
                 accounts.disable(&name, SystemClock.now()).map_err(of_access)?;
                 let user = accounts.user(&name).map_err(of_access)?;
-                say(&user, None, &format!("{name} can no longer log in"), output)
+                say(&user, None, &format!("{name} can no longer log in"), output)?;
+                if user.partner.is_some() {
+                    server::mirror::recall(&instance)?;
+                }
+                Ok(())
             }
             Act::Enable { name } => {
                 accounts.enable(&name).map_err(of_access)?;

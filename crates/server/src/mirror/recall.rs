@@ -1,23 +1,29 @@
-//! Takes out of a copy what may no longer be read: everything of whoever is frozen, and the rows of withdrawn releases.
+//! Takes out of a copy what may no longer be read, after a freeze, a withdrawal, or the end or narrowing of an agreement.
 //!
-//! It needs no policy, and waits for no reader: it takes out rows and a frozen partner's privileges, and drops nothing.
-//! The next copy restores both.
+//! It needs no policy, and waits for no reader: it takes out rows and privileges, ends the sessions of the partners
+//! concerned, and drops nothing. The next copy restores what may be read.
 //!
-//! The database itself says what was written: every table of ours that has months belongs to a product, and the product's
-//! table of all releases names the release behind each month. No list of the kinds of tables is kept. Source: governance §6.
+//! No list of the kinds of tables is kept. A period of a table stays only while all releases that the copy recorded for it
+//! are visible: `2026-Q4` of `footfall_combined` goes with November's release. Source: governance §6.
 
 use std::collections::BTreeMap;
+use std::fs::File;
 use std::time::Duration;
 
-use access::Agreements;
-use engine::run::{Frozen, Life, all_lives, of_access, read_ledger};
+use access::{Accounts, Agreement, Agreements, Use, User};
+use engine::run::{Frozen, OWN_PRODUCT, Partner, of_access, read_ledger};
+use engine::visibility::{has_areas, releases_under, visible_releases};
 use error::{Code, Error, Result};
-use query::product_of;
+use query::{PeriodSources, product_of};
 use tokio_postgres::{Client, Transaction};
+use vault::Vault;
+use vault::clock::{Clock, SystemClock};
 use vault::instance::Instance;
 
 use super::locks::{AT_ONCE, begin, empty, identify};
-use super::{EVERYTHING, MARK, connect, quoted, refused, shut, spelt};
+use super::{
+    EVERYTHING, MARK, connect, quoted, reader_of, refused, sessions, shut, sources, spelt,
+};
 
 /// 30 s: how long an emergency stop waits for the database.
 const PATIENCE: Duration = Duration::from_secs(30);
@@ -35,31 +41,103 @@ pub fn recall(instance: &Instance) -> Result<Option<u64>> {
 /// # Errors
 /// `I69` when the database does not answer in time; `M02` when it refuses.
 pub fn recall_from(instance: &Instance, address: &str) -> Result<u64> {
-    let (open, releases) = readable(instance).unwrap_or_default();
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
-    let runtime = runtime.map_err(|cause| Error::fault_from(Code::F06, cause))?;
-    let done = runtime.block_on(async {
-        let work = async { take_out(&mut connect(address).await?, &open, &releases).await };
-        let late = |_| Error::input(Code::I69, "the database did not answer in 30 seconds");
-        tokio::time::timeout(PATIENCE, work).await.map_err(late)?
-    });
-    done.map_err(|cause| {
-        cause.remedy(
-            "the copy in PostgreSQL may still show what is frozen or withdrawn: correct the cause and run `quorate mirror \
-             ADDRESS`, or stop that database",
-        )
-    })
+    let _paused = pause_watch(instance);
+    take_out_of(instance, address)
 }
 
-/// The schemas that are not frozen, and what has become of each release.
-fn readable(instance: &Instance) -> Result<(Vec<String>, Vec<Life>)> {
-    let frozen = Frozen::read(instance)?;
-    let agreements = Agreements::of(&instance.root).all().map_err(of_access)?;
-    let partners = agreements.into_iter().filter_map(|it| Some(it.1.ok()?.partner.to_string()));
-    let open =
-        partners.filter(|it| !frozen.stops(it)).map(|it| format!("{EVERYTHING}_{}", spelt(&it)));
-    let own = (!frozen.stops("operator")).then(|| EVERYTHING.to_owned());
-    Ok((open.chain(own).collect(), all_lives(&*read_ledger(instance)?)))
+/// Keeps a server from recalling rows until the value is dropped: it would judge a command's new rows by the old record.
+/// Commands do not wait for each other.
+#[doc(hidden)]
+#[must_use]
+pub fn pause_watch(instance: &Instance) -> Option<File> {
+    lock_file(instance).filter(|file| file.lock_shared().is_ok())
+}
+
+/// The settings serve as the lock, because a freeze must work on a full disk.
+pub(super) fn lock_file(instance: &Instance) -> Option<File> {
+    File::open(instance.root.join("quorate.toml")).ok()
+}
+
+pub(super) fn take_out_of(instance: &Instance, address: &str) -> Result<u64> {
+    let open = open_schemas(instance).unwrap_or_default();
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
+    let runtime = runtime.map_err(|cause| Error::fault_from(Code::F06, cause))?;
+    let work = async {
+        let mut client = connect(address).await.map_err(still_shown)?;
+        let recalled = take_out(&mut client, instance, &open).await;
+        let dismissed = dismiss_disabled_users(&client, instance).await;
+        recalled.and_then(|rows| dismissed.map(|()| rows))
+    };
+    let late =
+        |_| still_shown(Error::input(Code::I69, "the database did not answer in 30 seconds"));
+    runtime.block_on(async { tokio::time::timeout(PATIENCE, work).await }).map_err(late)?
+}
+
+fn still_shown(cause: Error) -> Error {
+    cause.remedy(
+        "the copy in PostgreSQL may still show what is frozen, withdrawn or no longer agreed: correct the cause and run \
+         `quorate mirror ADDRESS`, or stop that database",
+    )
+}
+
+/// What may stay in a schema.
+struct OpenSchema {
+    /// The ids of the releases.
+    releases: Vec<String>,
+    /// None for the operator's schema.
+    agreement: Option<Agreement>,
+}
+
+impl OpenSchema {
+    /// Whether the places that its rows were chosen for are still agreed, and as finely.
+    fn has_places(&self, instance: &Instance, written: &PeriodSources) -> bool {
+        let geography = || Vault::open(instance).ok()?.geography().ok();
+        self.agreement.as_ref().is_none_or(|agreement| {
+            (written.is_coarse || !agreement.authority)
+                && has_areas(agreement, &written.areas, geography)
+        })
+    }
+}
+
+fn schema_of(partner: &access::Name) -> String {
+    format!("{EVERYTHING}_{}", spelt(partner.as_str()))
+}
+
+/// The schemas that are not frozen, and whose agreements hold today. A changed agreement narrows before it is approved.
+fn open_schemas(instance: &Instance) -> Result<BTreeMap<String, OpenSchema>> {
+    let (frozen, history) = (Frozen::read(instance)?, read_ledger(instance)?);
+    let today = instance.zone().to_datetime(SystemClock.now()).date();
+    let mut open = BTreeMap::new();
+    if !frozen.stops("operator") {
+        let all = visible_releases(&history, &Partner::operator());
+        let releases = all.iter().map(|visible| visible.release.release.clone()).collect();
+        open.insert(EVERYTHING.to_owned(), OpenSchema { releases, agreement: None });
+    }
+    for (_, agreement) in Agreements::of(&instance.root).all().map_err(of_access)? {
+        if let Ok(agreement) = agreement
+            && agreement.check(&Use::default(), today).is_ok()
+            && !frozen.stops(agreement.partner.as_str())
+        {
+            let releases = releases_under(&history, &agreement)?;
+            open.insert(
+                schema_of(&agreement.partner),
+                OpenSchema { releases, agreement: Some(agreement) },
+            );
+        }
+    }
+    Ok(open)
+}
+
+/// A login of the copy that has the name of a disabled user loses the role of that user's partner.
+async fn dismiss_disabled_users(client: &Client, instance: &Instance) -> Result<()> {
+    let users = Accounts::users_in(&instance.root, &instance.config.keys_dir).map_err(of_access)?;
+    let mut outcome = Ok(());
+    for User { name, partner, .. } in users.iter().filter(|user| user.disabled.is_some()) {
+        if let Some(role) = partner.as_ref().and_then(|partner| reader_of(&schema_of(partner))) {
+            outcome = outcome.and(sessions::dismiss(client, &role, &name.to_string()).await);
+        }
+    }
+    outcome
 }
 
 /// A table that a copy wrote.
@@ -67,6 +145,8 @@ struct WrittenTable {
     /// With its schema, and quoted.
     name: String,
     columns: Vec<String>,
+    /// None in a copy that an earlier version wrote.
+    sources: Vec<PeriodSources>,
 }
 
 impl WrittenTable {
@@ -83,26 +163,41 @@ async fn written(client: &Client) -> Result<BTreeMap<String, Products>> {
     let ours = "SELECT nspname::text, relname::text, array(SELECT attname::text FROM pg_attribute WHERE attrelid = c.oid) \
                 FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace \
                 WHERE relkind = 'r' AND obj_description(n.oid, 'pg_namespace') LIKE $1 || '%'";
-    let mut schemas = BTreeMap::<String, Products>::new();
+    let (mut schemas, mut recorded) =
+        (BTreeMap::<String, Products>::new(), sources::read(client).await?);
     for row in client.query(ours, &[&MARK]).await.map_err(|it| refused(&it))? {
         let (schema, table): (String, &str) = (row.get(0), row.get(1));
         let name = format!("{}.{}", quoted(&schema), quoted(table));
+        let sources =
+            recorded.get_mut(&schema).and_then(|tables| tables.remove(table)).unwrap_or_default();
         let of_product = schemas.entry(schema).or_default().entry(product_of(table).to_owned());
-        of_product.or_default().push(WrittenTable { name, columns: row.get(2) });
+        of_product.or_default().push(WrittenTable { name, columns: row.get(2), sources });
     }
     Ok(schemas)
 }
 
 /// Each step is committed by itself, and one that fails does not stop the others.
-async fn take_out(client: &mut Client, open: &[String], releases: &[Life]) -> Result<u64> {
-    let mut done = Vec::new();
-    for (schema, products) in written(client).await? {
-        done.push(step(client, async |work| identify(work, &schema).await.map(|()| 0)).await);
-        if open.contains(&schema) {
+async fn take_out(
+    client: &mut Client,
+    instance: &Instance,
+    open: &BTreeMap<String, OpenSchema>,
+) -> Result<u64> {
+    let (mut all, mut sessions_ended) = (Vec::new(), Ok(()));
+    for (schema, products) in written(client).await.map_err(still_shown)? {
+        let mut done =
+            vec![step(client, async |work| identify(work, &schema).await.map(|()| 0)).await];
+        // One transaction wrote all tables of a schema, for the same places.
+        let written_for = products.values().flatten().find_map(|table| table.sources.first());
+        if let Some(open) = open.get(&schema)
+            && written_for.is_none_or(|written| open.has_places(instance, written))
+        {
             for (product, tables) in &products {
-                let own: Vec<&Life> = releases.iter().filter(|it| it.product == *product).collect();
                 if planning::product::named(product).is_ok() {
-                    done.push(step(client, async |work| withdrawn(work, tables, &own).await).await);
+                    let visible = &open.releases;
+                    done.push(
+                        step(client, async |work| keep_only(work, product, tables, visible).await)
+                            .await,
+                    );
                 }
             }
         } else {
@@ -111,8 +206,16 @@ async fn take_out(client: &mut Client, open: &[String], releases: &[Life]) -> Re
                 done.push(step(client, async |work| empty(work, &table.name).await).await);
             }
         }
+        // After the rows are gone, so that no new session can take them.
+        if let Some(role) = reader_of(&schema)
+            && done.iter().flatten().any(|rows| *rows > 0)
+        {
+            sessions_ended = sessions_ended.and(sessions::end_all(client, &role).await);
+        }
+        all.extend(done);
     }
-    done.into_iter().sum()
+    let rows = all.into_iter().sum::<Result<u64>>().map_err(still_shown)?;
+    sessions_ended.map(|()| rows)
 }
 
 async fn step(
@@ -124,44 +227,40 @@ async fn step(
     work.commit().await.map(|()| rows).map_err(|it| refused(&it))
 }
 
-/// Deletes from all tables of one product the rows that are not of its readable `releases`.
-async fn withdrawn(
+/// Deletes from all tables of one product the rows that were made from any other release than the `visible` ones.
+async fn keep_only(
     work: &Transaction<'_>,
+    product: &str,
     tables: &[WrittenTable],
-    releases: &[&Life],
+    visible: &[String],
 ) -> Result<u64> {
-    let (readable, gone): (Vec<&Life>, Vec<&Life>) =
-        releases.iter().copied().partition(|it| it.is_readable());
-    let readable: Vec<&str> = readable.iter().map(|it| it.id.as_str()).collect();
-    let gone = gone.iter().filter(|it| it.step("published").is_some());
-    let mut months: Vec<String> = gone.map(|it| it.period.clone()).collect();
+    let by_release = tables.iter().find(|table| table.has("release"));
     let mut deleted = 0;
-    let all = tables.iter().find(|it| it.has("release"));
-    if let Some(WrittenTable { name: all, .. }) = all {
-        // The months that lost a release, by the copy or by the ledger, unless all their current rows are still readable.
-        let stale = format!(
-            "SELECT array(SELECT period FROM {all} WHERE release <> ALL ($1) UNION SELECT unnest($2::text[]) \
-             EXCEPT SELECT period FROM {all} WHERE NOT superseded GROUP BY 1 HAVING bool_and(release = ANY ($1)))"
-        );
-        months =
-            work.query_one(&stale, &[&readable, &months]).await.map_err(|it| refused(&it))?.get(0);
-        let delete = format!("DELETE FROM {all} WHERE release <> ALL ($1)");
-        deleted += work.execute(&delete, &[&readable]).await.map_err(|it| refused(&it))?;
+    if let Some(WrittenTable { name, .. }) = by_release {
+        let delete = format!("DELETE FROM {name} WHERE release <> ALL ($1)");
+        deleted += work.execute(&delete, &[&visible]).await.map_err(|cause| refused(&cause))?;
     }
-    if months.is_empty() {
-        return Ok(deleted);
-    }
-    for table in tables.iter().filter(|it| it.has("period") && !it.has("release")) {
-        let mut delete = format!("DELETE FROM {} t WHERE period = ANY ($1)", table.name);
-        // A partner's own release shares its month with the public one, which has other zones.
-        if let Some(all) = all.filter(|it| it.has("zone") && table.has("zone")) {
-            delete += &format!(
-                " AND NOT EXISTS (SELECT FROM {} a WHERE (a.period, a.zone) = (t.period, t.zone) \
-                 AND a.zone <> 'all' AND NOT a.superseded)",
-                all.name
-            );
+    let has_lost_release = deleted > 0;
+    for table in tables.iter().filter(|table| !table.has("release")) {
+        let is_stale =
+            |sources: &&PeriodSources| sources.releases.iter().any(|id| !visible.contains(id));
+        let stale: Vec<&String> =
+            table.sources.iter().filter(is_stale).map(|sources| &sources.period).collect();
+        if table.sources.is_empty() && has_lost_release {
+            // Without a record, any of its rows may come from any release.
+            deleted += empty(work, &table.name).await?;
+        } else if !stale.is_empty() {
+            let mut delete = format!("DELETE FROM {} t WHERE period = ANY ($1)", table.name);
+            // A partner's own release shares its month with the public one, which has other zones.
+            if let Some(all) = by_release.filter(|_| product == OWN_PRODUCT && table.has("zone")) {
+                delete += &format!(
+                    " AND NOT EXISTS (SELECT FROM {} a WHERE (a.period, a.zone) = (t.period, t.zone) \
+                     AND a.zone <> 'all' AND NOT a.superseded)",
+                    all.name
+                );
+            }
+            deleted += work.execute(&delete, &[&stale]).await.map_err(|cause| refused(&cause))?;
         }
-        deleted += work.execute(&delete, &[&months]).await.map_err(|it| refused(&it))?;
     }
     Ok(deleted)
 }

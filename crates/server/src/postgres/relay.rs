@@ -6,6 +6,7 @@
 //! each statement it checks the login and the agreement again, and adds what was published since. Source: PostgreSQL
 //! 16, chapter 55.
 
+mod cursors;
 pub(super) mod database;
 mod limits;
 pub(super) mod opening;
@@ -15,6 +16,7 @@ pub(super) mod requests;
 
 use std::collections::{BTreeSet, VecDeque};
 use std::io;
+use std::sync::atomic::AtomicUsize;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
@@ -40,6 +42,8 @@ pub struct Relay {
     service: &'static Service,
     asker: Asker,
     reader: Reader,
+    /// No withdrawal among so many entries of the ledger concerns an open cursor.
+    cursors_since: AtomicUsize,
     postmaster: Kept,
     /// The backend process of the session, and its cancel key.
     process: (i32, i32),
@@ -124,6 +128,8 @@ struct Busy {
     since: Instant,
     /// When the database last sent something.
     spoke: Instant,
+    /// When it last sent a row.
+    last_row: Option<Instant>,
     checked: Instant,
     computed: Duration,
     /// Its processor time at the last check, and whether it was waiting then.

@@ -8,6 +8,7 @@ use std::time::Duration;
 
 use access::{Act, Scope, User};
 use engine::run::of_access;
+use engine::visibility::is_withdrawn_since;
 use error::{Code, Error, Result};
 use query::Database;
 use tokio::time::Instant;
@@ -222,7 +223,17 @@ impl Service {
 
     /// The caller, as the reader of the coming answer.
     pub fn reader(&'static self, asker: &Asker) -> Reader {
-        Reader { service: self, asker: asker.clone(), agreed: self.agreed(&asker.user) }
+        Reader {
+            service: self,
+            asker: asker.clone(),
+            agreed: self.agreed(&asker.user),
+            ledger_entries: self.ledger_entries(),
+        }
+    }
+
+    /// The length of the ledger; 0 if it cannot be read, so that every withdrawal counts as a later one.
+    pub(crate) fn ledger_entries(&self) -> usize {
+        self.run.history().map_or(0, |history| history.entries().len())
     }
 }
 
@@ -232,6 +243,8 @@ pub struct Reader {
     service: &'static Service,
     asker: Asker,
     agreed: Agreed,
+    /// The length of the ledger then.
+    ledger_entries: usize,
 }
 
 impl Reader {
@@ -244,8 +257,26 @@ impl Reader {
     /// Refuses the next part to a user who has lost the right to it.
     ///
     /// # Errors
-    /// `A08` when the login has ended, `A07` when the agreement has changed; a fault when accounts cannot be read.
+    /// `A08` when the login has ended, `A07` when the agreement has changed or figures under it were withdrawn; a fault
+    /// when accounts cannot be read.
     pub fn check(&self) -> Result<()> {
+        self.check_access()?;
+        self.check_withdrawals_since(self.ledger_entries)
+    }
+
+    /// Refuses rows that were read when the ledger had so many entries, if they may have been withdrawn since.
+    pub(crate) fn check_withdrawals_since(&self, entries: usize) -> Result<()> {
+        let agreement = self.agreed.as_ref().map(|(agreement, _)| &**agreement);
+        if is_withdrawn_since(&*self.service.run.history()?, entries, agreement) {
+            let what = "a release or an answer was withdrawn in the meantime";
+            return Err(Error::policy(Code::A07, what)
+                .remedy("ask again; /v1/notices names withdrawn releases"));
+        }
+        Ok(())
+    }
+
+    /// Refuses a user whose login or agreement has ended or changed.
+    pub(crate) fn check_access(&self) -> Result<()> {
         let asker = self.service.still(&self.asker)?;
         if asker.user.partner == self.asker.user.partner
             && self.service.agreed(&asker.user) == self.agreed

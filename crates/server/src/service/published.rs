@@ -1,8 +1,9 @@
 //! Serves the files of releases to users whose agreement covers them.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
-use engine::run::{Life, Notice};
+use engine::run::{Life, Notice, Partner};
 use error::Result;
 use register::{MANIFEST, PROOF, proof_of};
 
@@ -70,6 +71,38 @@ impl Service {
             Ok(self.files_of(&release))
         });
         looked.await.map_err(|_| stopped())?
+    }
+
+    /// [`Self::files_of`] each wanted release, without those that are withheld from a partner; a damaged release has none.
+    ///
+    /// # Errors
+    /// A fault when the ledger cannot be read.
+    #[doc(hidden)]
+    pub fn files_for(
+        &self,
+        partner: &Partner,
+        is_wanted: impl Fn(&str) -> bool,
+    ) -> Result<BTreeMap<String, Vec<String>>> {
+        let all = self.run.withheld_files_of(partner, is_wanted)?.into_iter();
+        let open = all.map(|(release, withheld)| {
+            let mut names = self.files_of(&release);
+            names.retain(|name| withheld.as_ref().is_ok_and(|withheld| !withheld.contains(name)));
+            (release, names)
+        });
+        Ok(open.collect())
+    }
+
+    /// The same of these releases, for a user.
+    pub(crate) async fn listed_files(
+        &'static self,
+        asker: &Asker,
+        releases: &[Life],
+    ) -> Result<BTreeMap<String, Vec<String>>> {
+        let partner = self.partner(&self.still(asker)?)?;
+        let ids: BTreeSet<String> = releases.iter().map(|release| release.id.clone()).collect();
+        let listed =
+            tokio::task::spawn_blocking(move || self.files_for(&partner, |id| ids.contains(id)));
+        listed.await.map_err(|_| stopped())?
     }
 
     /// The names of the files in a release's manifest, and of the manifest and the proofs; empty if it cannot be read.

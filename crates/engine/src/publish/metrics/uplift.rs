@@ -9,6 +9,7 @@ use std::num::NonZeroU32;
 
 use jiff::ToSpan;
 use jiff::civil::Date;
+use publication::baselines::{BaselineDays, days_searched};
 use publication::dimension::Dimension;
 use publication::{ALL, Estimate, Metric, Metrics, Publication, Ratio, Row, Sheet, Word};
 
@@ -17,9 +18,6 @@ pub(super) const NAMES: [&str; 2] = ["baseline", "uplift"];
 
 /// 4 weeks make a baseline.
 const WEEKS: usize = 4;
-
-/// 8 weeks are searched for them, which reach into two earlier months at most.
-const WEEKS_BACK: i8 = 8;
 
 /// What the days of a series are compared with, beyond its own month.
 #[derive(Default)]
@@ -41,10 +39,26 @@ impl Baselines {
 
     /// The same from the months of one version of the method: against others, its change would show as an uplift.
     pub fn add_of_method(&self, method: NonZeroU32, sheet: &Sheet, out: &mut Metrics) {
-        self.add_from(|it| it.manifest.method == method, sheet, out);
+        self.add_with_days(method, sheet, out);
     }
 
-    fn add_from(&self, is_alike: impl Fn(&&Publication) -> bool, sheet: &Sheet, out: &mut Metrics) {
+    /// The same, which returns the days that the baselines are made of.
+    pub(crate) fn add_with_days(
+        &self,
+        method: NonZeroU32,
+        sheet: &Sheet,
+        out: &mut Metrics,
+    ) -> BaselineDays {
+        self.add_from(|it| it.manifest.method == method, sheet, out)
+    }
+
+    fn add_from(
+        &self,
+        is_alike: impl Fn(&&Publication) -> bool,
+        sheet: &Sheet,
+        out: &mut Metrics,
+    ) -> BaselineDays {
+        let mut used = BaselineDays::default();
         let mut known = BTreeMap::<Slot<'_>, BTreeMap<Date, Estimate>>::new();
         let mut loaded = BTreeSet::<Date>::new();
         for sheet in self.months.iter().filter(is_alike).map(|it| &it.sheet).chain([sheet]) {
@@ -55,12 +69,14 @@ impl Baselines {
         }
         for (slot, day, row) in published(sheet) {
             let Some((people, days)) = row.people.zip(known.get(&slot)) else { continue };
-            let weeks = (1..=WEEKS_BACK).filter_map(|it| day.checked_sub(it.weeks()).ok());
-            let weeks = weeks.filter(|it: &Date| loaded.contains(it)).take(WEEKS);
+            let earlier: Vec<Date> =
+                days_searched(day).filter(|day| loaded.contains(day)).take(WEEKS).collect();
             // A hidden week is not skipped, since that would raise the baseline.
-            let weeks: Option<Vec<Estimate>> = weeks.map(|it| days.get(&it).copied()).collect();
+            let weeks: Option<Vec<Estimate>> =
+                earlier.iter().map(|it| days.get(it).copied()).collect();
             let Some(Ok(weeks)) = weeks.map(<[Estimate; WEEKS]>::try_from) else { continue };
             let Some((baseline, uplift)) = uplift(people, weeks) else { continue };
+            used.insert(day, earlier);
             let labels =
                 || sheet.keys.iter().map(|it| it.name()).zip(row.labels.iter().map(Word::as_str));
             let figures =
@@ -75,6 +91,7 @@ impl Baselines {
                 ));
             }
         }
+        used
     }
 }
 

@@ -73,7 +73,13 @@ pub async fn change(Extension(visit): Visiting, Path(name): Path<String>) -> Ans
                 return new_password(run, visit.portal.service.accounts(), &name).map(Some);
             }
             "take_back" => clients.take_back(&name).map_err(of_access)?,
-            "end" => clients.end(&name).map_err(of_access)?,
+            "end" => {
+                clients.end(&name).map_err(of_access)?;
+                // The operator's database is not the seller's business, and the server tries again.
+                if let Err(cause) = server::mirror::recall(run.instance) {
+                    tracing::error!(code = cause.code().as_str(), what = %cause, "mirror");
+                }
+            }
             _ => {}
         }
         Ok(None)

@@ -2,12 +2,13 @@
 
 use arrow::array::Int64Array;
 use engine::run::Places;
+use engine::visibility::AuthorityLimit;
+use ingest::geography::Chosen;
 use parquet::arrow::ArrowWriter;
 use parquet::file::properties::WriterProperties;
-use reference::Geography;
+use reference::{Geography, Level, Shape};
 
 use super::*;
-use crate::released::AuthorityLimit;
 
 fn tables(places: &[&str], coarse: bool) -> Vec<Table> {
     let texts =
@@ -71,4 +72,18 @@ fn every_read_keeps_to_the_places_and_the_grain_of_the_partner() {
     assert!(by_home.has("reach_of").unwrap());
     assert!(!by_presence.has("reach_of").unwrap(), "its base lives anywhere");
     assert!(tables(&[], false)[1].has("reach_of").unwrap());
+}
+
+/// H3's own table gives 36 km² for resolution 6, and 5.2 km² for 7.
+#[test]
+fn hexagons_are_judged_by_their_resolution() {
+    let town = Shape::circle((53.8, -1.55), 9_000.0).unwrap();
+    for (resolutions, has_authorities) in [([9, 7, 6], true), ([9, 8, 7], false)] {
+        let geography = Chosen::hexagons(&town, &resolutions, "Town").unwrap().geography;
+        let limit = AuthorityLimit::new(&geography, &[]);
+        assert_eq!(
+            geography.codes(Level::Lad).any(|it| limit.allows(Dimension::Lad, it)),
+            has_authorities
+        );
+    }
 }

@@ -55,8 +55,11 @@ impl Relay {
         let mut asked = self.asked();
         let Some(busy) = &mut asked.busy else { return Looked::Well };
         if busy.checked.elapsed() > CHECK {
+            // A series that is merely left open sends nothing; its next statement closes its cursors.
+            let is_sending = busy.last_row.is_some_and(|sent| sent > busy.checked);
             busy.checked = Instant::now();
-            if let Err(cause) = self.reader.check() {
+            let rows = if is_sending { self.check_cursors() } else { Ok(()) };
+            if let Err(cause) = self.reader.check_access().and(rows) {
                 return Looked::Over(wrong::last(&cause));
             }
         }

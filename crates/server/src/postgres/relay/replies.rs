@@ -123,6 +123,9 @@ impl Relay {
         }
         if let Some(busy) = &mut asked.busy {
             busy.spoke = Instant::now();
+            if matches!(kind, b'D' | b'd') {
+                busy.last_row = Some(busy.spoke);
+            }
         }
     }
 

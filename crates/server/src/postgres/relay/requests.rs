@@ -17,6 +17,7 @@ use tokio::io::{AsyncWriteExt, BufWriter, ReadHalf, WriteHalf, split};
 use tokio::net::UnixStream;
 use tokio::sync::{Notify, watch};
 
+use super::cursors::{self, Verdict};
 use super::database::Database;
 use super::opening::Begun;
 use super::plans::Plans;
@@ -44,6 +45,7 @@ impl Relay {
         let relay = Self {
             service,
             reader: service.reader(&asker),
+            cursors_since: service.ledger_entries().into(),
             asker,
             postmaster,
             process,
@@ -112,6 +114,7 @@ impl Relay {
                 continue;
             }
             self.asked().waits = true;
+            let entries = is_new_statement.then(|| self.service.ledger_entries());
             let (released, failure) = match self.begins(kind, &message, is_new_statement).await {
                 Ok(begun) => begun,
                 Err(cause) => return self.end(wrong::last(&cause)).await,
@@ -121,6 +124,19 @@ impl Relay {
                 None => (kind, message),
             };
             self.hears(kind, &message, released.as_deref());
+            let verdict = match entries {
+                Some(entries) => cursors::close_withdrawn(&mut own, kind, entries).await?,
+                // An `Execute` may go on with an old portal, or name a cursor.
+                None if kind == b'E' => {
+                    self.check_cursors().err().map_or(Verdict::Pass, Verdict::EndSession)
+                }
+                None => Verdict::Pass,
+            };
+            match verdict {
+                Verdict::Pass => {}
+                Verdict::Answered => continue,
+                Verdict::EndSession(cause) => return self.end(wrong::last(&cause)).await,
+            }
             if is_new_statement && !plans.renew(&mut own, kind, &message).await? && is_whole_series
             {
                 continue;
@@ -235,7 +251,7 @@ impl Relay {
         // The series has its turn. But it may have been open for hours: drivers leave one with a `Flush`.
         if self.asked().busy.is_some() {
             if is_new_statement || kind == b'E' {
-                self.reader.check()?;
+                self.reader.check_access()?;
             }
             let released = if is_new_statement { Some(self.follow().await?) } else { None };
             return Ok((released, self.prepare(kind, message).await?));
@@ -246,7 +262,7 @@ impl Relay {
             turn = limits.worker(user) => Some(turn),
             () = &mut cancelled => None,
         };
-        self.reader.check()?;
+        self.reader.check_access()?;
         let released = self.follow().await?;
         let refusal = self.prepare(kind, message).await?;
         // Without a turn it is like one that sleeps: whatever follows it needs a slot to compute.
@@ -255,6 +271,7 @@ impl Relay {
             turn: turn.unwrap_or_else(|| limits.no_turn()),
             since: now,
             spoke: now,
+            last_row: None,
             checked: now,
             computed,
             looked: computed,

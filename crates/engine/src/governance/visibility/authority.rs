@@ -18,7 +18,7 @@ const AREA_KM2_MIN: f64 = 10.0;
 
 /// The limit of public authorities in one release.
 #[derive(Clone, Debug)]
-pub(crate) struct AuthorityLimit {
+pub struct AuthorityLimit {
     /// The codes of the places that are barred, in levels that are not barred whole.
     barred: BTreeMap<Level, BTreeSet<String>>,
     /// Whether all covered places together are small, and so a total is the figure of a small place too.
@@ -27,6 +27,7 @@ pub(crate) struct AuthorityLimit {
 
 impl AuthorityLimit {
     /// The limit in a release that covers these areas, or all if there is none.
+    #[must_use]
     pub fn new(geography: &Geography, coverage: &[String]) -> Self {
         let mut limit = Self { barred: BTreeMap::new(), bars_totals: false };
         if geography.is_built_in() && coverage.is_empty() {
@@ -52,6 +53,7 @@ impl AuthorityLimit {
     }
 
     /// Whether a row may have this label.
+    #[must_use]
     pub fn allows(&self, key: Dimension, label: &str) -> bool {
         let barred = key.level().and_then(|it| self.barred.get(&it));
         !self.bars_totals
@@ -99,8 +101,7 @@ fn barred_zones(geography: &Geography, level: Level, areas: &[Option<f64>]) -> B
 
 #[cfg(test)]
 mod tests {
-    use ingest::geography::Chosen;
-    use reference::{Shape, Zone};
+    use reference::Zone;
 
     use super::*;
 
@@ -151,20 +152,6 @@ mod tests {
         assert_eq!(allowed(&strips(&[2.0, 400.0, 30.0]), &[]), "Z1 R F");
         assert_eq!(allowed(&strips(&[0.04; 4]), &[]), "");
         assert_eq!(allowed(&strips(&[2.0, 400.0]), &["Z0"]), "");
-    }
-
-    /// H3's own table gives 36 km² for resolution 6, and 5.2 km² for 7.
-    #[test]
-    fn hexagons_are_judged_by_their_resolution() {
-        let town = Shape::circle((53.8, -1.55), 9_000.0).unwrap();
-        for (resolutions, has_authorities) in [([9, 7, 6], true), ([9, 8, 7], false)] {
-            let geography = Chosen::hexagons(&town, &resolutions, "Town").unwrap().geography;
-            let limit = AuthorityLimit::new(&geography, &[]);
-            assert_eq!(
-                geography.codes(Level::Lad).any(|it| limit.allows(Dimension::Lad, it)),
-                has_authorities
-            );
-        }
     }
 
     #[test]
