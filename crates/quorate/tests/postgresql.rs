@@ -17,6 +17,8 @@ use std::time::{Duration, Instant};
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
+#[path = "postgresql/agreements.rs"]
+mod agreements;
 #[path = "postgresql/certificates.rs"]
 mod certificates;
 #[path = "postgresql/copies.rs"]
