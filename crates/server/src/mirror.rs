@@ -1,12 +1,14 @@
 //! Copies released tables into a PostgreSQL, with places on the map where it has PostGIS.
 
 mod address;
+mod client_certificate;
 mod host_name;
 mod locks;
 mod maps;
 mod recall;
 mod sessions;
 mod sources;
+mod tls_settings;
 mod trust;
 mod watch;
 

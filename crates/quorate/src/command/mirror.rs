@@ -27,7 +27,7 @@ use crate::output::Output;
 #[derive(Args)]
 #[command(args_conflicts_with_subcommands = true)]
 pub struct Mirror {
-    /// The database and the user who owns the copy: postgres://quorate@host/database. The password can be set in PGPASSWORD; sslmode and sslrootcert are those of psql.
+    /// The database and the user who owns the copy: postgres://quorate@host/database. The password can be set in PGPASSWORD; sslmode, sslrootcert, sslcert and sslkey are those of psql.
     #[arg(required = true)]
     address: Option<String>,
     #[command(subcommand)]

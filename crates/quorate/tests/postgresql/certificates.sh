@@ -50,3 +50,20 @@ mkdir lists
 for signer in root middle; do as $signer -gencrl -out lists/$signer.crl; done
 cat lists/*.crl > both.crl
 openssl rehash lists
+
+# The users `certified` and `secret` sign in with a certificate and with a password.
+certificate user middle certified $plain
+cat middle.crt >> user.crt
+openssl pkey -in user.key -aes256 -passout pass:sesame -out locked.key
+openssl pkey -in user.key -outform DER -out der.key
+mkdir -p home/.postgresql
+for kind in crt key; do cp -p user.$kind home/.postgresql/postgresql.$kind; done
+cp user.key open.key
+chmod 644 open.key
+cat > pg_hba.conf << END
+local all all trust
+hostssl all certified 127.0.0.1/32 cert
+host all secret 127.0.0.1/32 scram-sha-256
+hostnossl all plain 127.0.0.1/32 trust
+host all quorate 127.0.0.1/32 trust
+END

@@ -1,19 +1,23 @@
-//! Connects to the database of a copy, with `sslmode`, `sslrootcert`, `sslcrl` and `sslcrldir` as libpq has them.
+//! Connects to the database of a copy, with the settings of TLS as libpq has them.
 //!
 //! Three things differ. Without `sslmode`, another machine needs `verify-full`. Where libpq refuses for lack of a root
 //! file, the system's roots are used, and the name is then always checked. A file that is named must be readable.
 //! Source: PostgreSQL 16, 34.1.2 and 34.19.
 
-use std::path::PathBuf;
+use std::collections::BTreeMap;
+use std::ffi::OsString;
 use std::time::Duration;
 
 use error::{Code, Error, Result};
+use openssl::ssl::{SslConnector, SslMethod, SslVersion};
 use percent_encoding::percent_decode_str;
-use tokio_postgres::config::{Host, SslMode};
+use postgres_openssl::{MakeTlsConnector, set_postgresql_alpn};
+use tokio_postgres::config::{ChannelBinding, Host, SslMode, SslNegotiation};
 use tokio_postgres::{Client, Config};
 
-use super::chain;
+use super::tls_settings::{TlsSettings, in_home};
 use super::trust::{Trust, refusal};
+use super::{chain, client_certificate};
 
 /// 30 s: for a connection and its login, unless the address has `connect_timeout`.
 const PATIENCE: Duration = Duration::from_secs(30);
@@ -41,13 +45,33 @@ const MODES: [(&str, Mode); 6] = [
     ("verify-full", Mode::VerifyFull),
 ];
 
+/// The versions of TLS, from the oldest.
+const VERSIONS: [(&str, SslVersion); 4] = [
+    ("TLSv1", SslVersion::TLS1),
+    ("TLSv1.1", SslVersion::TLS1_1),
+    ("TLSv1.2", SslVersion::TLS1_2),
+    ("TLSv1.3", SslVersion::TLS1_3),
+];
+
+const BINDINGS: [(&str, ChannelBinding); 3] = [
+    ("disable", ChannelBinding::Disable),
+    ("prefer", ChannelBinding::Prefer),
+    ("require", ChannelBinding::Require),
+];
+
+const NEGOTIATIONS: [(&str, SslNegotiation); 2] =
+    [("postgres", SslNegotiation::Postgres), ("direct", SslNegotiation::Direct)];
+
 /// An address that was read.
 struct Address {
     config: Config,
     mode: Option<Mode>,
-    roots: Option<String>,
-    revocation_file: Option<PathBuf>,
-    revocation_folder: Option<PathBuf>,
+    /// Whether `PGREQUIRESSL` forbids a plain connection where no mode is stated.
+    requires_tls: bool,
+    sends_name: bool,
+    oldest_version: SslVersion,
+    newest_version: Option<SslVersion>,
+    settings: TlsSettings,
 }
 
 /// Connects to a URL, or to a list of keywords and values.
@@ -55,8 +79,10 @@ struct Address {
 /// # Errors
 /// `I69` when the address is invalid, or the database does not answer or is not trusted.
 pub async fn connect(address: &str) -> Result<Client> {
-    let address = Address::read(address, |name| std::env::var(name).ok()).map_err(unusable)?;
-    let (mode, tls) = (address.mode(), address.trust().connector().map_err(unusable)?);
+    let text = |raw: OsString| raw.to_string_lossy().into_owned();
+    let variables = std::env::vars_os().map(|(name, value)| (text(name), text(value))).collect();
+    let address = Address::read(address, &variables).map_err(unusable)?;
+    let (mode, tls) = (address.mode(), address.connector().map_err(unusable)?);
     let mut config = address.config;
     if config.get_password().is_none()
         && let Some(password) = std::env::var_os("PGPASSWORD")
@@ -104,24 +130,20 @@ fn unusable(cause: impl std::fmt::Display) -> Error {
 /// # Errors
 /// What is wrong with it.
 pub fn check_address(address: &str) -> Result<(), String> {
-    Address::read(address, |_| None).map(drop)
+    Address::read(address, &BTreeMap::new()).map(drop)
 }
 
 impl Address {
     /// The address takes precedence over the variables of the environment.
-    fn read(text: &str, variable: impl Fn(&str) -> Option<String>) -> Result<Self, String> {
+    fn read(text: &str, variables: &BTreeMap<String, String>) -> Result<Self, String> {
         let (mut rest, parameters) = parameters(text);
-        let (mut mode, mut roots) = (variable("PGSSLMODE"), variable("PGSSLROOTCERT"));
-        let (mut list, mut lists) = (variable("PGSSLCRL"), variable("PGSSLCRLDIR"));
+        let mut settings = TlsSettings::of_variables(variables)?;
         for Parameter { key, value, text } in parameters {
-            match key.as_str() {
-                "sslmode" => mode = Some(value),
-                "sslrootcert" => roots = Some(value),
-                "sslcrl" => list = Some(value),
-                "sslcrldir" => lists = Some(value),
-                _ => rest += text,
+            if !settings.take(&key, &value) {
+                rest += text;
             }
         }
+        settings.check_limits()?;
         let mut config: Config = rest.parse().map_err(|it: tokio_postgres::Error| chain(&it))?;
         if config.get_hosts().is_empty() {
             // TLS needs a name.
@@ -129,19 +151,60 @@ impl Address {
                 config.host(host.to_string());
             }
         }
-        let known = |name: String| {
-            let all = || MODES.map(|it| it.0).join(", ");
-            let mode = MODES.iter().find(|it| it.0 == name).map(|it| it.1);
-            mode.ok_or_else(|| format!("sslmode is `{name}`, which is none of {}", all()))
-        };
-        let mode = mode.filter(|it| !it.is_empty()).map(known).transpose()?;
-        let roots = roots.filter(|it| !it.is_empty());
-        if roots.as_deref() == Some(SYSTEM) && mode.is_some_and(|it| it < Mode::VerifyFull) {
-            return Err("sslrootcert=system needs sslmode=verify-full".to_owned());
+        if let Some(binding) = settings.choice("channel_binding", &BINDINGS)? {
+            config.channel_binding(binding);
         }
-        let [revocation_file, revocation_folder] =
-            [list, lists].map(|path| path.filter(|it| !it.is_empty()).map(PathBuf::from));
-        Ok(Self { config, mode, roots, revocation_file, revocation_folder })
+        if let Some(negotiation) = settings.choice("sslnegotiation", &NEGOTIATIONS)? {
+            config.ssl_negotiation(negotiation);
+        }
+        let address = Self {
+            config,
+            mode: settings.choice("sslmode", &MODES)?,
+            requires_tls: settings.switch("requiressl")?.unwrap_or(false),
+            sends_name: settings.switch("sslsni")?.unwrap_or(true),
+            oldest_version: settings
+                .choice("ssl_min_protocol_version", &VERSIONS)?
+                .unwrap_or(SslVersion::TLS1_2),
+            newest_version: settings.choice("ssl_max_protocol_version", &VERSIONS)?,
+            settings,
+        };
+        address.contradiction().map_or(Ok(address), |cause| Err(cause.to_owned()))
+    }
+
+    /// Settings that exclude each other.
+    fn contradiction(&self) -> Option<&'static str> {
+        let rank = |version| VERSIONS.iter().position(|(_, known)| *known == version);
+        let is_direct = self.config.get_ssl_negotiation() == SslNegotiation::Direct;
+        if self.roots() == Some(SYSTEM) && self.mode.is_some_and(|mode| mode < Mode::VerifyFull) {
+            Some("sslrootcert=system needs sslmode=verify-full")
+        } else if is_direct && self.mode.unwrap_or_else(|| self.mode()) < Mode::Require {
+            Some("sslnegotiation=direct needs sslmode=require or stronger")
+        } else if self.newest_version.is_some_and(|newest| rank(newest) < rank(self.oldest_version))
+        {
+            Some(
+                "ssl_max_protocol_version is below ssl_min_protocol_version, which is TLSv1.2 by default",
+            )
+        } else {
+            None
+        }
+    }
+
+    fn roots(&self) -> Option<&str> {
+        self.settings.text("sslrootcert")
+    }
+
+    /// Reads the files of TLS, and returns what makes connections.
+    fn connector(&self) -> Result<MakeTlsConnector, Box<dyn std::error::Error>> {
+        let mut builder = SslConnector::builder(SslMethod::tls_client())?;
+        builder.set_min_proto_version(Some(self.oldest_version))?;
+        if self.newest_version.is_some() {
+            builder.set_max_proto_version(self.newest_version)?;
+        }
+        set_postgresql_alpn(&mut builder)?;
+        if self.mode() != Mode::Disable {
+            client_certificate::offer(&self.settings, &mut builder)?;
+        }
+        self.trust().connector(builder, self.sends_name)
     }
 
     /// The mode that applies.
@@ -156,17 +219,16 @@ impl Address {
         };
         let is_near =
             hosts.iter().all(is_near) && numbers.iter().all(std::net::IpAddr::is_loopback);
-        let may_be_plain = is_near && self.roots.as_deref() != Some(SYSTEM);
-        self.mode.unwrap_or(if may_be_plain { Mode::Prefer } else { Mode::VerifyFull })
+        let may_be_unverified = is_near && self.roots() != Some(SYSTEM);
+        let weakest = if self.requires_tls { Mode::Require } else { Mode::Prefer };
+        self.mode.unwrap_or(if may_be_unverified { weakest } else { Mode::VerifyFull })
     }
 
     /// The certificates that are accepted.
     fn trust(&self) -> Trust {
-        let in_home = |name: &str| {
-            Some(std::env::home_dir()?.join(".postgresql").join(name)).filter(|it| it.exists())
-        };
+        let revocation_folder = self.settings.path("sslcrldir");
         let mode = self.mode();
-        let (root_file, has_system_roots) = match (self.roots.as_deref(), in_home("root.crt")) {
+        let (root_file, has_system_roots) = match (self.roots(), in_home("root.crt")) {
             _ if mode == Mode::Disable => return Trust::default(),
             (Some(SYSTEM), _) => (None, true),
             (Some(file), _) => (Some(file.into()), false),
@@ -176,12 +238,12 @@ impl Address {
         };
         // The list in the home folder goes with a root file: it says nothing of the system's authorities.
         let usual_list =
-            in_home("root.crl").filter(|_| root_file.is_some() && self.revocation_folder.is_none());
+            in_home("root.crl").filter(|_| root_file.is_some() && revocation_folder.is_none());
         Trust {
             root_file,
             has_system_roots,
-            revocation_file: self.revocation_file.clone().or(usual_list),
-            revocation_folder: self.revocation_folder.clone(),
+            revocation_file: self.settings.path("sslcrl").or(usual_list),
+            revocation_folder,
             // The system's authorities sign for anybody's own name.
             checks_name: mode == Mode::VerifyFull || has_system_roots,
         }
@@ -266,16 +328,33 @@ mod tests {
             ),
             ("password='x sslmode=disable' host=db dbname=d", Mode::VerifyFull, None),
         ] {
-            let address = Address::read(text, |_| None).unwrap();
-            let found = (address.mode(), address.roots.as_deref(), address.config.get_dbname());
+            let address = Address::read(text, &BTreeMap::new()).unwrap();
+            let found = (address.mode(), address.roots(), address.config.get_dbname());
             assert_eq!(found, (mode, roots, Some("d")), "{text}");
         }
-        let variable = |name: &str| (name == "PGSSLMODE").then(|| "disable".to_owned());
-        let mode = |text| Address::read(text, variable).unwrap().mode();
+        let variables = [("PGSSLMODE".to_owned(), "disable".to_owned())].into();
+        let mode = |text| Address::read(text, &variables).unwrap().mode();
         assert_eq!(
             [mode("host=db"), mode("host=db sslmode=require")],
             [Mode::Disable, Mode::Require]
         );
+    }
+
+    #[test]
+    fn no_variable_of_tls_is_ignored() {
+        let names = "PGSSLMODE PGREQUIRESSL PGSSLNEGOTIATION PGSSLCOMPRESSION PGSSLCERT PGSSLKEY PGSSLCERTMODE \
+                     PGSSLROOTCERT PGSSLSNI PGSSLMINPROTOCOLVERSION PGSSLMAXPROTOCOLVERSION PGCHANNELBINDING \
+                     PGREQUIREAUTH PGREQUIREPEER PGGSSENCMODE PGSERVICE PGSSLOFTOMORROW";
+        for name in names.split(' ') {
+            let variables = [(name.to_owned(), "/nonsense".to_owned())].into();
+            let address = Address::read("host=localhost", &variables);
+            let refusal = address
+                .and_then(|read| read.connector().map(drop).map_err(|cause| cause.to_string()));
+            assert!(refusal.expect_err(name).to_uppercase().contains(&name[2..]), "{name}");
+        }
+        let variables = [("PGREQUIRESSL".to_owned(), "1".to_owned())].into();
+        let mode = |text| Address::read(text, &variables).unwrap().mode();
+        assert_eq!(["host=localhost", "host=db"].map(mode), [Mode::Require, Mode::VerifyFull]);
     }
 
     #[test]
@@ -285,6 +364,9 @@ mod tests {
             ("postgres://db/d?sslmode=require&sslrootcert=system", "needs sslmode=verify-full"),
             ("postgres://db/d?sslmode", "unterminated"),
             ("host=db sslrootcert='open", "unterminated"),
+            ("host=db sslmode=allow sslnegotiation=direct", "needs sslmode=require"),
+            ("host=db sslkeylogfile=keys", "cannot honour sslkeylogfile"),
+            ("host=db sslcertmode=require", "cannot honour sslcertmode"),
             ("host=db sslnothing=1", "sslnothing"),
         ] {
             let told = check_address(text).unwrap_err();

@@ -6,11 +6,11 @@
 use std::error::Error;
 use std::path::{Path, PathBuf};
 
-use openssl::ssl::{SslConnector, SslFiletype, SslMethod, SslVerifyMode, SslVersion};
+use openssl::ssl::{SslConnectorBuilder, SslFiletype, SslVerifyMode};
 use openssl::x509::store::{X509Lookup, X509Store, X509StoreBuilder};
 use openssl::x509::verify::X509VerifyFlags;
 use openssl::x509::{X509, X509StoreContextRef, X509VerifyResult};
-use postgres_openssl::{MakeTlsConnector, set_postgresql_alpn};
+use postgres_openssl::MakeTlsConnector;
 
 use super::host_name::is_for_host;
 
@@ -29,11 +29,12 @@ pub(super) struct Trust {
 }
 
 impl Trust {
-    /// Reads the files, and returns what makes connections.
-    pub(super) fn connector(&self) -> Result<MakeTlsConnector, Box<dyn Error>> {
-        let mut builder = SslConnector::builder(SslMethod::tls_client())?;
-        builder.set_min_proto_version(Some(SslVersion::TLS1_2))?;
-        set_postgresql_alpn(&mut builder)?;
+    /// Reads the files, and returns what makes connections; `sends_name` is whether they name their host in the clear (SNI).
+    pub(super) fn connector(
+        &self,
+        mut builder: SslConnectorBuilder,
+        sends_name: bool,
+    ) -> Result<MakeTlsConnector, Box<dyn Error>> {
         if self.root_file.is_some() || self.has_system_roots {
             // This replaces the system's roots, with which a builder begins.
             builder.set_cert_store(self.store()?);
@@ -43,6 +44,7 @@ impl Trust {
         let mut connector = MakeTlsConnector::new(builder.build());
         let checks_name = self.checks_name;
         connector.set_callback(move |connection, host| {
+            connection.set_use_server_name_indication(sends_name);
             // PostgreSQL has its own rule for names.
             connection.set_verify_hostname(false);
             if checks_name {
@@ -93,7 +95,7 @@ impl Trust {
 }
 
 /// The path of a parameter as OpenSSL takes it, if it can be opened.
-fn found<'path>(parameter: &str, path: &'path Path) -> Result<&'path str, String> {
+pub(super) fn found<'path>(parameter: &str, path: &'path Path) -> Result<&'path str, String> {
     let named = format!("{parameter} {}", path.display());
     std::fs::File::open(path).map_err(|cause| format!("{named} cannot be read: {cause}"))?;
     path.to_str().ok_or_else(|| format!("{named} is not named in UTF-8"))
