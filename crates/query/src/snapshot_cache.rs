@@ -12,7 +12,6 @@ use datafusion::execution::SessionState;
 use engine::run::{Partner, Run};
 use planning::policy::Policy;
 use publication::Period;
-use reference::SiteList;
 use vault::{Snapshot, Vault};
 
 use super::bins::Lists;
@@ -95,7 +94,7 @@ impl QueryContext {
         let held = snapshots.keys().copied().collect();
         let mut lists = match snapshots.values().next_back() {
             Some(it) => Lists::new(&it.geography, &it.sites, &policy.coverage, held),
-            None => Lists::new(&policy.geography, SiteList::built_in(), &policy.coverage, held),
+            None => Lists::new(&policy.geography, &policy.sites, &policy.coverage, held),
         };
         lists.codes = lists.codes.with_dayparts(&policy.dayparts);
         let months = snapshots.values().zip(snapshots.values().skip(1));

@@ -52,6 +52,27 @@ fn additions_count_at_once_in_an_empty_vault_and_else_from_the_next_month() {
 }
 
 #[test]
+fn a_site_shows_origin_outside_its_own_country_whatever_the_operator_lists() {
+    for (country, ordinary, foreign) in
+        [("GB", "scotsman.com", "line.me"), ("JP", "line.me", "scotsman.com")]
+    {
+        for is_listed_as_open in [false, true] {
+            let mut world = World::new();
+            world.instance.config.numbering = reference::Numbering::of(country);
+            if is_listed_as_open {
+                add(&world, &format!("{foreign},News,false,app.example\n")).unwrap();
+            }
+            assert_eq!(load(&world, 2, &[ordinary]), 1, "{country}");
+            let hosts = ["bbc.co.uk", foreign, "app.example", "wechat.com", "spectator.co.uk"];
+            assert_eq!(load(&world, 3, &hosts), 1, "{country}");
+            assert!(
+                Vault::open(&world.instance).unwrap().newly_sensitive_sites().unwrap().is_empty()
+            );
+        }
+    }
+}
+
+#[test]
 fn an_addition_that_cannot_be_used_changes_nothing() {
     let world = World::new();
     for (lines, words) in [

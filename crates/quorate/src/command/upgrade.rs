@@ -6,6 +6,8 @@ use std::path::Path;
 use clap::Args;
 use engine::run::upgrade;
 use error::Result;
+use serde::Serialize;
+use vault::Vault;
 use vault::instance::Instance;
 
 use crate::output::Output;
@@ -18,6 +20,15 @@ pub struct Upgrade {
     plan: bool,
 }
 
+/// What an upgrade reports.
+#[derive(Serialize)]
+struct Report<'done> {
+    #[serde(flatten)]
+    upgrade: &'done upgrade::Upgrade,
+    /// The sites that the folder counted, and that this program takes for sensitive.
+    sensitive_sites_added: &'done [String],
+}
+
 impl Upgrade {
     pub fn run(self, folder: &Path, output: &Output) -> Result<()> {
         let instance = Instance::open_older(folder)?;
@@ -27,7 +38,8 @@ impl Upgrade {
             Output::note(&super::exclusions::apply(&instance)?);
         }
         let upgrade::Upgrade { from, to, steps } = &done;
-        output.result(&done, || {
+        let sites = Vec::from_iter(Vault::open(&instance)?.newly_sensitive_sites()?);
+        output.result(&Report { upgrade: &done, sensitive_sites_added: &sites }, || {
             if from == to {
                 return format!("the folder has format {to}, this program's: nothing to do");
             }
@@ -37,6 +49,14 @@ impl Upgrade {
                 let _ = writeln!(text, "  {step}");
             }
             let _ = writeln!(text, "  write `format = {to}` into quorate.toml");
+            if !sites.is_empty() {
+                let _ = writeln!(
+                    text,
+                    "these sites are sensitive for an operator in {}, and leave later loads and new counts (docs/web.md): {}",
+                    instance.config.country(),
+                    sites.join(", ")
+                );
+            }
             text += "earlier versions cannot open an upgraded folder";
             if self.plan {
                 text += ". Stop the services and run `quorate backup` first";

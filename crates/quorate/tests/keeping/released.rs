@@ -36,6 +36,15 @@ fn answers_and_releases_of_released_versions_are_repeated_for_nothing() {
     }
 }
 
+#[test]
+fn an_upgrade_names_the_sites_that_have_become_sensitive() {
+    let world = World::older("deb6cd6b");
+    let said = String::from_utf8(world.run(&["upgrade", "--plan"]).stdout).unwrap();
+    assert!(said.contains("huffingtonpost.co.uk, spectator.co.uk\n"), "{said}");
+    let added = serde_json::json!(["huffingtonpost.co.uk", "spectator.co.uk"]);
+    assert_eq!(world.data(&["upgrade"])["sensitive_sites_added"], added);
+}
+
 /// The folder has an answer about 1 October, and one about the month that was topped up from it.
 #[test]
 fn a_stored_answer_with_numbers_of_another_day_is_not_served_again() {
