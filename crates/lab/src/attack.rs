@@ -11,6 +11,7 @@ mod every_product;
 mod everybody_else;
 mod floating_point;
 mod footprint;
+mod headcounts;
 mod hidden_cells;
 mod membership_of_places;
 mod membership_of_sites;
@@ -61,6 +62,7 @@ pub const OF_ENGINE: &[Attack] = &[
     every_product::ATTACK,
     differences_of_places::ATTACK,
     padded_pools::ATTACK,
+    headcounts::ATTACK,
     pooled::ATTACK,
     stopwatch::ATTACK,
     objection::ATTACK,

@@ -16,12 +16,14 @@ mod copies;
 mod declared;
 mod figures;
 mod guard;
+mod heads;
 mod left_alone;
 mod near_duplicate;
 mod non_nested;
 mod overlapping;
 mod packing;
 mod pairs;
+mod person_days;
 mod projection;
 mod quality;
 mod quantiles;
@@ -230,6 +232,9 @@ fn drawn(
     }
     let mut outcome = suppress::Outcome::default();
     if plan.extends.is_none() {
+        if suppress::relies_on_noise(&plan) {
+            sums::measure_noise(&plan, &mut tables, &gates, &counts, entropy)?;
+        }
         outcome = suppress::tables(&plan, &mut tables, &counts, entropy)?;
         rescale::draw(&plan, &mut tables, &counts, &quality, entropy)?;
         rescale::remainders(&plan, &tables, &mut outcome.others, &quality);

@@ -115,6 +115,13 @@ impl<'ask> SubtractionGuard<'ask> {
                 cells.insert(if cell.asked.is_total { 0 } else { cells.len() }, at);
             }
         }
+        // Where each person has one row, `COUNT(*)` can be subtracted from a count of people.
+        for (at, cell) in self.cells.iter().enumerate() {
+            let of_people = all.get_mut(&(cell.row, cell.asked.question.period, Quantity::People));
+            if let Some(cells) = of_people.filter(|_| cell.counts_heads_by_sum()) {
+                cells.push(at);
+            }
+        }
         let all =
             all.into_iter().map(|((row, _, quantity), cells)| Comparison { row, quantity, cells });
         all.filter(|it| it.cells.len() > 1)

@@ -13,7 +13,7 @@ use super::audit::Audit;
 use super::cell_index::CellIndex;
 use super::declared::{Kind, Partition, Sums};
 use super::guard::Drawn;
-use super::non_nested;
+use super::{heads, non_nested};
 
 /// The cells that go, and the sums whose measured remainders do.
 pub(super) type Withdrawn = (BTreeSet<CellId>, Vec<usize>);
@@ -27,10 +27,11 @@ pub(super) fn beside(index: &CellIndex<'_>, kept: &[bool]) -> Vec<Partition> {
     known.chain(across.map(|it| index.partition(it, Kind::Across))).collect()
 }
 
-/// The variance of each cell of the sums that passed its gate and is not `gone`.
+/// The variance of each cell of the sums that passed its gate and is not `gone`, from all its figures together.
 pub(super) fn variances(all: &Drawn<'_>, sums: &Sums, gone: &BTreeSet<CellId>) -> Vec<Option<f64>> {
     let stays = |id: &CellId| all.people(*id).is_some() && !gone.contains(id);
-    sums.cells.iter().map(|id| stays(id).then(|| all.gate(*id).variance.to_f64())).collect()
+    let variance = |id: &CellId| heads::variance(all.index, all.tables, *id, heads::EVERY_DAY);
+    sums.cells.iter().map(|id| stays(id).then(|| variance(id))).collect()
 }
 
 /// What was decided about each sum; cells are positions among those of the sums.

@@ -3,6 +3,7 @@
 //! (1) Only a published cell gets a sum, so nothing is drawn for a suppressed one. (2) The draw requires the cell's
 //! opened gate. (3) Each person contributes up to a cap, if one is known in advance; otherwise the distribution of
 //! people's totals is drawn first, and people far above it are clipped. (4) The result is clamped at zero.
+//! Where suppression relies on noise, the bounds of (3) are drawn before it, since they decide the noise of sums.
 //! Proof: ../release.md, privacy clamped_sum.md and clipped_sum.md. Source: privacy model §3 (sums), §14.
 
 use std::collections::BTreeMap;
@@ -10,12 +11,13 @@ use std::collections::BTreeMap;
 use error::Code;
 use privacy::derived::{least_of_many, sum_is_of_many};
 use privacy::{
-    AmountBound, ClippedSum, Entropy, NoisySum, RelativeWeight, SUM_BITS, WeightedSum,
+    AmountBound, ClippedSum, Entropy, NoisySum, RelativeWeight, Rho, SUM_BITS, WeightedSum,
     WeightedSumError,
 };
 use publication::Measure;
 use publication::dimension::Dimension;
 
+use super::heads::units_of_head;
 use super::{Table, no_randomness};
 use crate::count::Bounded;
 use error::{Error, Result};
@@ -40,6 +42,20 @@ pub struct Summed {
     pub edges: Vec<Option<(u64, u64)>>,
 }
 
+/// Gives each table its sums without values: their noise, and the bounds that it follows from.
+///
+/// # Errors
+/// A fault when the system's generator fails.
+pub(super) fn measure_noise(
+    plan: &PrivatePlan,
+    tables: &mut [Table],
+    gates: &[Gates],
+    counts: &[Bounded],
+    entropy: &mut dyn Entropy,
+) -> Result<()> {
+    replace_each(plan, tables, gates, counts, |of| of.noise(entropy))
+}
+
 /// Draws the sums of the cells that remain in `tables`; `counts` are the exact ones.
 ///
 /// # Errors
@@ -51,16 +67,26 @@ pub(super) fn draw(
     counts: &[Bounded],
     entropy: &mut dyn Entropy,
 ) -> Result<()> {
+    replace_each(plan, tables, gates, counts, |of| {
+        let noise = of.noise(entropy)?;
+        if of.sum.cap.is_some() { of.capped(&noise, entropy) } else { of.clipped(noise, entropy) }
+    })
+}
+
+fn replace_each(
+    plan: &PrivatePlan,
+    tables: &mut [Table],
+    gates: &[Gates],
+    counts: &[Bounded],
+    mut summed: impl FnMut(&Of<'_>) -> Result<Summed>,
+) -> Result<()> {
     let all = plan.marginals().zip(tables).zip(gates).zip(counts);
     for ((((family, marginal), table), gates), counts) in all {
-        for (which, sum) in marginal.sums.iter().enumerate() {
-            let of = Of { plan, family, marginal, table, gates, counts, which, sum };
-            let summed = match sum.cap {
-                Some(cap) => of.capped(cap, entropy)?,
-                None => of.clipped(entropy)?,
-            };
-            table.sums.push(summed);
-        }
+        let least_variance = plan.least_variance_of_sums(family, marginal)?;
+        let sums = marginal.sums.iter().enumerate().map(|(which, sum)| {
+            summed(&Of { plan, family, marginal, table, gates, counts, which, sum, least_variance })
+        });
+        table.sums = sums.collect::<Result<_>>()?;
     }
     Ok(())
 }
@@ -75,6 +101,8 @@ struct Of<'all> {
     counts: &'all Bounded,
     which: usize,
     sum: &'all Sum,
+    /// In squares of people.
+    least_variance: u64,
 }
 
 impl Of<'_> {
@@ -83,9 +111,43 @@ impl Of<'_> {
         self.gates.get(&cell).ok_or_else(missing)
     }
 
+    /// The sum without values. Its bound is drawn once, using any opened gate of the table.
+    fn noise(&self, entropy: &mut dyn Entropy) -> Result<Summed> {
+        let measure = self.sum.measure;
+        let mut noise = Summed { measure, sigma: 0.0, bound: None, values: vec![], edges: vec![] };
+        if let Some(cap) = self.sum.cap {
+            noise.sigma =
+                self.plan.capped_sum(self.family, self.marginal, (cap, self.capped_rho()))?.sigma();
+        } else if let Some((first, _)) = self.table.cells.first() {
+            if let Some(measured) = self.table.sums.get(self.which) {
+                return Ok(measured.clone());
+            }
+            let people: Vec<u64> = self.counts.by_class(self.which, self.counts.len()).collect();
+            let paid = self.plan.clipped_sum(self.marginal, self.sum)?;
+            let bound =
+                paid.bound(self.gate(*first)?.gate(), &people, self.typical_share(), entropy);
+            let bound = bound.map_err(no_randomness)?;
+            let sigma = self.clipped_mechanism()?.sigma(bound.class);
+            noise.sigma = sigma.map_err(|cause| not_drawn(cause.into()))?;
+            noise.bound = Some(bound);
+        }
+        Ok(noise)
+    }
+
+    /// What a capped sum uses of its price. One head adds its cap at most.
+    fn capped_rho(&self) -> Rho {
+        self.marginal.rho_for_variance(self.family, self.sum.rho, self.least_variance)
+    }
+
+    fn clipped_mechanism(&self) -> Result<ClippedSum> {
+        let head = u64::from(units_of_head(self.sum, 0).max(units_of_head(self.sum, 1)));
+        let paid = self.plan.clipped_sum(self.marginal, self.sum)?;
+        Ok(paid.with_variance_at_least(self.least_variance.saturating_mul(head * head)))
+    }
+
     /// Each person adds up to a cap, which is that of the cell's kind of day.
-    fn capped(&self, cap: u64, entropy: &mut dyn Entropy) -> Result<Summed> {
-        let rho = self.sum.rho;
+    fn capped(&self, noise: &Summed, entropy: &mut dyn Entropy) -> Result<Summed> {
+        let rho = self.capped_rho();
         let mechanism = |cap: u64| self.plan.capped_sum(self.family, self.marginal, (cap, rho));
         let (mut values, mut edges) = (Vec::new(), Vec::new());
         for (at, (cell, _)) in self.table.cells.iter().enumerate() {
@@ -119,8 +181,7 @@ impl Of<'_> {
             values.push(value);
             edges.push(of_many.then_some((around.low, around.high.max(value))));
         }
-        let sigma = mechanism(cap)?.sigma();
-        Ok(Summed { measure: self.sum.measure, sigma, bound: None, values, edges })
+        Ok(Summed { values, edges, ..*noise })
     }
 
     /// The share of a typical person's cell. Hours of activity and countries are not distributed like sites, so their
@@ -147,18 +208,11 @@ impl Of<'_> {
         !(is_excursion && self.sum.measure == Measure::Nights)
     }
 
-    /// People are clipped by their total amount, whose bound is drawn first, using any opened gate of the table.
-    fn clipped(&self, entropy: &mut dyn Entropy) -> Result<Summed> {
-        let mechanism: ClippedSum = self.plan.clipped_sum(self.marginal, self.sum)?;
-        let measure = self.sum.measure;
-        let Some((first, _)) = self.table.cells.first() else {
-            return Ok(Summed { measure, sigma: 0.0, bound: None, values: vec![], edges: vec![] });
-        };
+    /// People are clipped by their total amount, at the bound of `noise`; a table without cells has none.
+    fn clipped(&self, noise: Summed, entropy: &mut dyn Entropy) -> Result<Summed> {
+        let Some(bound) = noise.bound else { return Ok(noise) };
+        let mechanism = self.clipped_mechanism()?;
         let by_class = |cell: usize| self.counts.by_class(self.which, cell);
-        let people: Vec<u64> = by_class(self.counts.len()).collect();
-        let bound =
-            mechanism.bound(self.gate(*first)?.gate(), &people, self.typical_share(), entropy);
-        let bound = bound.map_err(no_randomness)?;
         let drawn =
             self.table.cells.iter().filter(|it| self.has_sum(it.0)).map(|(cell, people)| {
                 let gate = self.gate(*cell)?.gate();
@@ -175,8 +229,7 @@ impl Of<'_> {
             own.map_or((0, None), |it| (it.value, it.edges))
         };
         let (values, edges) = self.table.cells.iter().map(figure).unzip();
-        let sigma = mechanism.sigma(bound.class).map_err(|it| not_drawn(it.into()))?;
-        Ok(Summed { measure, sigma, bound: Some(bound), values, edges })
+        Ok(Summed { values, edges, ..noise })
     }
 }
 

@@ -24,6 +24,7 @@ use super::left_alone::{self, LeftAlone, Withdrawn, beside};
 use super::near_duplicate::NearDuplicates;
 use super::packing::Packing;
 use super::pairs::Pairs;
+use super::person_days::{self, PersonDays};
 use super::structural_zeros::StructuralZeros;
 use super::{Table, no_randomness, non_nested, sparse_table};
 use crate::count::Bounded;
@@ -68,7 +69,13 @@ fn guards<'all>(drawn: &'all Drawn<'all>, sums: &'all Sums) -> Vec<Box<dyn Guard
         Box::new(StructuralZeros::new(drawn, &bases)),
         Box::new(bases),
         Box::new(Packing::all(drawn)),
+        Box::new(PersonDays::new(drawn)),
     ]
+}
+
+/// Whether a difference may be left alone for its noise, so that [`tables`] needs that of the sums.
+pub(super) fn relies_on_noise(plan: &PrivatePlan) -> bool {
+    plan.rules.subtraction == Subtraction::RangeOrNoise || person_days::add_up_in(plan)
 }
 
 /// Suppresses the unsafe cells of `tables`, and measures the remainders; `counts` are the exact ones.
@@ -82,6 +89,7 @@ pub(super) fn tables(
     entropy: &mut dyn Entropy,
 ) -> Result<Outcome> {
     // Noise protects the sums between a pooled table and the others (planning pools.md).
+    let beside_pools = plan.has_tables_beside_pools().then(|| f64::from(plan.floor.people()));
     let plan = &plan.without_pooled();
     let tables = &mut tables[..plan.marginals().count()];
     if let Some(Untied { what, .. }) = untied(&plan.families) {
@@ -139,7 +147,7 @@ pub(super) fn tables(
         others[it.table].cells.push((sums.all[it.sum].whole, it.people));
     }
     let suppressed = before - cells(tables) + others_gone.len();
-    Ok(Outcome { others, suppressed, left_alone })
+    Ok(Outcome { others, suppressed, left_alone: beside_pools.or(left_alone) })
 }
 
 impl Passed<'_> {

@@ -128,6 +128,18 @@ impl<'ask> MeasuredCell<'ask> {
         asked.filter(|it| self.number(*it).is_some()).collect()
     }
 
+    /// Whether it prints a sum in place of its people, of which each of them may have just one: that sum counts heads.
+    pub fn counts_heads_by_sum(&self) -> bool {
+        let quantities = self.quantities();
+        let is_near_people = |sum: NoisyNumber| {
+            // People and sums are clipped differently: a quarter more does not distinguish them.
+            let excess = sum.value - self.people.value - self.people.value / 4;
+            float(excess) < MARGIN_IN_SIGMAS * (sum.variance + self.people.variance).sqrt()
+        };
+        !quantities.contains(&Quantity::People)
+            && quantities.into_iter().filter_map(|sum| self.number(sum)).any(is_near_people)
+    }
+
     /// The columns in which it prints a quantity.
     pub fn columns(&self, quantity: Quantity) -> impl Iterator<Item = usize> {
         let outputs = &self.asked.outputs;

@@ -77,6 +77,22 @@ fn a_part_is_hidden_exactly_where_it_would_leave_a_small_group() {
 }
 
 #[test]
+fn rows_that_count_heads_are_guarded_beside_people() {
+    let (people, visits) = ("COUNT(DISTINCT subscriber_id)", "COUNT(*)");
+    for (whole, part, condition, expected) in [
+        (people, visits, "site <> 'theregister.co.uk'", "#-"),
+        (visits, people, "site <> 'theregister.co.uk'", "#-"),
+        (people, visits, "gender = 'F'", "##"),
+    ] {
+        let sql = format!(
+            "SELECT {whole}, {part} FILTER (WHERE {condition}) FROM visit JOIN subscriber USING (subscriber_id) \
+             WHERE day = '2026-10-05'"
+        );
+        assert_eq!(shown(&sql), expected, "{sql}");
+    }
+}
+
+#[test]
 fn a_share_leaves_a_quorum_outside_it() {
     for (view, condition, expected) in [
         ("subscriber", "age_band <> '65-74'", "-"),
