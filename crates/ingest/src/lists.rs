@@ -90,6 +90,7 @@ impl Lists {
             .iter()
             .filter(|file| file.is_list() && file.mapping.class == class)
             .collect();
+        let without_list = self.days_without_customers();
         let (versions, standing) = self.of_class(class);
         let Some(mut new) = arrival.version(class, &files, versions) else {
             return files.iter().map(|file| file.path.clone()).collect();
@@ -148,6 +149,8 @@ impl Lists {
         {
             self.note_effect(class, Effect::Part);
         }
+        // A day without a list of its own took only those who consented both before and after.
+        self.history.web.outdated |= without_list & !self.days_without_customers();
         in_force
     }
 

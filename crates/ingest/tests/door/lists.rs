@@ -300,10 +300,11 @@ fn a_mass_change_waits_but_no_objection_does_and_the_next_list_serves_its_day() 
         feed.deliver(4, None);
         feed.load(4, None).unwrap();
         feed.load(TURN, None).unwrap();
-        // Only a consent that was first given in the wrong list begins a day later.
+        // Wrong consents set the list aside, so one that was first given in it begins a day later.
+        let late = usize::from(matches!(fault, Fault::Column("consent_vas", _)));
         let mut others = feed.counted();
         others.retain(|rows| !sound.contains(rows));
-        assert_eq!((feed.counted().len(), others.len()), (sound.len(), 1), "{fault:?}");
+        assert_eq!((feed.counted().len(), others.len()), (sound.len(), late), "{fault:?}");
     }
 }
 
