@@ -17,6 +17,9 @@ use super::Postgres;
 use model::{CLINIC, Model, PRODUCTS, Question, Release, Step, Topic};
 use town::{DISTRICTS, MASTS, MONTHS, SITES, Town, ids_of};
 
+/// The refusal of a question for which the reserve does not pay.
+const SPENT: &str = "L06";
+
 const STEPS: usize = 20;
 
 /// A seed whose sequence has each kind of step where it matters, as a restore after an erasure.
@@ -38,9 +41,15 @@ fn no_sequence_of_steps_counts_the_excluded_changes_a_repeat_or_shows_what_is_cl
         };
         let mut random = fastrand::Rng::with_seed(seed);
         for _ in 0..STEPS {
-            life.take(life.model.next(&mut random));
+            let step = life.model.next(&mut random);
+            // The last chance to count this folder.
+            if matches!(step, Step::Restore { .. }) && life.model.lost_charges.is_empty() {
+                life.check_counts();
+            }
+            life.take(step);
         }
-        life.check_counts(&Topic::ALL);
+        life.check_counts();
+        life.check_people();
         life.refresh_mirror();
         assert!(!life.is_broken, "QUORATE_SEED={seed}\n{}", life.story.join("\n"));
     }
@@ -131,8 +140,9 @@ impl Life {
                 town.run(&format!(
                     "restore backup-{backup} data --keys keys --anchor-is-newest --reason drill"
                 ));
+                model.lost_charges.extend(&model.folder.months);
                 model.folder = model.backups[backup].clone();
-                self.check_counts(&[Topic::Ages]);
+                self.check_people();
             }
         }
     }
@@ -171,7 +181,7 @@ impl Life {
     fn ask(&mut self, partner: &'static str, question: Question) {
         let sql = match question.topic {
             Topic::Ages => {
-                "SELECT district AS label, gender, age_band, COUNT(*) AS n FROM subscriber GROUP BY 1, 2, 3"
+                "SELECT district AS label, age_band, COUNT(*) AS n FROM subscriber GROUP BY 1, 2"
             }
             Topic::Sites => {
                 "SELECT site AS label, COUNT(DISTINCT subscriber_id) AS n FROM visit GROUP BY 1"
@@ -188,6 +198,9 @@ impl Life {
         }
         let rows = match reply {
             Ok(rows) => rows,
+            Err(code) if code == SPENT && self.model.lost_charges.contains(&question.month) => {
+                return;
+            }
             Err(code) => return self.require(false, &format!("{partner} is refused with {code}")),
         };
         let is_new = folder.asked.insert(question);
@@ -201,27 +214,42 @@ impl Life {
         }
     }
 
-    /// New counts have everybody but the excluded, and nothing is stored of the erased.
-    fn check_counts(&mut self, topics: &[Topic]) {
+    /// New counts have everybody but the excluded.
+    fn check_counts(&mut self) {
         let months = self.model.folder.months.clone().into_iter();
-        for question in
-            months.flat_map(|month| topics.iter().map(move |&topic| Question { topic, month }))
-        {
+        for question in months.flat_map(|month| Topic::ALL.map(|topic| Question { topic, month })) {
             let (column, view, labels) = match question.topic {
                 Topic::Ages => ("age_band", "subscriber", &town::BANDS[..]),
                 Topic::Sites => ("site", "visit", &SITES[..]),
                 Topic::Places => ("district", "presence", &DISTRICTS[..]),
             };
             let sql = format!(
-                "SELECT {column} AS label, COUNT(DISTINCT subscriber_id) AS n FROM {view} WHERE {column} SIMILAR TO '({})' GROUP BY 1",
+                "SELECT {column} AS label, COUNT(DISTINCT subscriber_id) AS n FROM {view} WHERE {column} ~ '^({})$' GROUP BY 1",
                 labels.join("|")
             );
             let flags = format!("--fresh --within 250 --period {}", MONTHS[question.month]);
             let found = self.town.ask(&flags, &sql).map(|rows| shown(&rows));
+            if found == Err(SPENT.to_owned()) && self.model.lost_charges.contains(&question.month) {
+                continue;
+            }
             let expected = self.model.counted(question);
             self.require(
                 found.as_ref() == Ok(&expected),
                 &format!("{question:?} counts {found:?}, and not {expected:?}"),
+            );
+        }
+    }
+
+    /// Exactly those who did not object are stored as counted, and nothing is stored of the erased.
+    fn check_people(&mut self) {
+        let statuses = self.town.run_with("subject status", "s0\ns1\ns2\n");
+        for (band, month) in (0..3).flat_map(|band| [(band, 0), (band, 1)]) {
+            let is_counted = statuses[band]["periods"][month][1] == "counted";
+            let expected = self.model.folder.months.contains(&month)
+                && !self.model.objected[month].contains(&band);
+            self.require(
+                is_counted == expected,
+                &format!("band {band} is counted in {}: {is_counted}", MONTHS[month]),
             );
         }
         for band in self.model.erased.clone() {

@@ -91,6 +91,8 @@ pub struct Model {
     pub sites: BTreeSet<usize>,
     pub has_clinic: bool,
     pub withdrawn: BTreeSet<String>,
+    /// The months whose reserve may be spent: a restore counts all lost charges against it.
+    pub lost_charges: BTreeSet<usize>,
     /// A restore returns no budget, so each is made once.
     pub ever_released: BTreeSet<Release>,
 }
