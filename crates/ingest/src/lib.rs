@@ -305,7 +305,7 @@ fn take_in(
     let period = declaration.period;
     let record = vault.record(period);
     let mut lists = Lists::of(&vault, period, &mappings);
-    lists.objections_only = single_files(instance, terms.objections_from, &mappings)?;
+    lists.objections_only = single_files(instance, &stores, terms.objections_from, &mappings)?;
     let as_of = objections::as_of(&lists.objections_only, record.objections_as_of);
     let as_of = objections::as_of(&files, as_of);
     let (mut new, mut already) = choose(files, &declaration, &scope, (&vault, &mappings))?;
@@ -398,17 +398,15 @@ fn note_lists(instance: &Instance, vault: &Vault, period: Period, lists: Lists) 
     manifest.replace(&instance.vault_dir())
 }
 
-/// Files that are named one by one, ready to be read.
+/// Files that are named one by one, ready to be read while `stores` lives.
 fn single_files(
     instance: &Instance,
+    stores: &Stores,
     paths: &[PathBuf],
     mappings: &[Arc<mapping::Mapping>],
 ) -> Result<Vec<SourceFile>> {
-    if paths.is_empty() {
-        return Ok(Vec::new());
-    }
     let (claimed, mut side_files) =
-        (source::discover(&Stores::new()?, paths, mappings)?, SideFiles::default());
+        (source::discover(stores, paths, mappings)?, SideFiles::default());
     let files = source::digested(claimed, instance.config.memory, &mut side_files, &mut |_, _| ())?;
     Ok(with_rows(files, &[], &mut side_files)?.0)
 }

@@ -28,6 +28,7 @@ use crate::report::IngestReport;
 use crate::schema::Class;
 use crate::side_files::SideFiles;
 use crate::source::SourceFile;
+use crate::store::Stores;
 
 /// 1 GB. Each list of a large operator corrects a few people, and to read the month again every night would take
 /// thirty loads. Beyond this size, days that no release waits for are read once the month is over.
@@ -115,9 +116,10 @@ fn replace(instance: &Instance, class: Class, days: DayRange) -> Result<()> {
     {
         return Err(Error::input(Code::I20, "the files are not recorded"));
     }
+    let stores = Stores::new()?;
     let files = recorded
         .into_iter()
-        .map(|file| find(instance, file, period, &mappings))
+        .map(|file| find(instance, &stores, file, period, &mappings))
         .collect::<Result<_>>()?;
     let attempt = Attempt {
         instance,
@@ -141,6 +143,7 @@ fn replace(instance: &Instance, class: Class, days: DayRange) -> Result<()> {
 /// A file as it was loaded.
 fn find(
     instance: &Instance,
+    stores: &Stores,
     recorded: &DayFile,
     period: Period,
     mappings: &[Arc<Mapping>],
@@ -149,7 +152,7 @@ fn find(
     let lost = |why: &str| Error::input(Code::I20, format!("{} {why}", origin.path));
     let mapping: Vec<_> =
         mappings.iter().filter(|mapping| mapping.name == origin.mapping).cloned().collect();
-    let found = crate::single_files(instance, &[PathBuf::from(&origin.path)], &mapping);
+    let found = crate::single_files(instance, stores, &[PathBuf::from(&origin.path)], &mapping);
     let mut file =
         found.ok().and_then(|mut files| files.pop()).ok_or_else(|| lost("cannot be read"))?;
     if file.hash != origin.hash || file.mapping_digest() != recorded.mapping_digest {

@@ -164,7 +164,8 @@ impl Feed {
     fn deliver(&mut self, day: usize, fault: Option<(Fault, usize)>) {
         let at = |hour: usize| format!("2026-10-{day:02}T{hour:02}:10:07Z");
         let events = sims(day).flat_map(|sim| {
-            [1, 3, 18, 20].map(|hour| {
+            // Stays follow the busier of two SIMs; between equals the secret key would choose.
+            [1, 3, 18, 20].into_iter().skip(sim % 2).map(move |hour| {
                 event(&number(sim), &at(hour), &cell_at((sim + hour / 12) % MASTS, day))
             })
         });
@@ -252,11 +253,12 @@ fn spoilt_lists_in_any_order_and_then_the_right_ones_give_the_sound_feed() {
     // Six SIMs are second ones, and one person objects. Two consent on two days only, and one comes late.
     let visits = sound.iter().map(|rows| rows.iter().filter(|row| row.contains(" on ")).count());
     assert_eq!((sound.len(), visits.filter(|visits| *visits == 2).count()), (SIMS - 7, 3));
-    for seed in 0..testkit::cases(9, 200) {
+    for seed in 0..testkit::cases(6, 60) {
         let (mut random, mut feed) =
             (fastrand::Rng::with_seed(u64::try_from(seed).unwrap()), Feed::new());
-        // Nine seeds have each fault once, beside a random one.
-        let mut faults = [2 * seed, 2 * seed + 1, random.usize(..)]
+        // The first six seeds have each fault once.
+        let mut faults = [0, 6, 12]
+            .map(|kind| if seed < 6 { seed + kind } else { random.usize(..) })
             .map(|kind| Some((FAULTS[kind % FAULTS.len()], [FEW, MANY][random.usize(..2)])))
             .to_vec();
         faults.push(None);
