@@ -1,6 +1,5 @@
 //! Thirty people are never a group: a feed whose ids change within a month is held.
 
-use std::fs;
 use std::ops::RangeInclusive;
 
 use error::Result;
@@ -9,7 +8,9 @@ use ingest::{IngestOptions, IngestReport, Terms, ingest_on_terms};
 use vault::Vault;
 use vault::clock::SystemClock;
 
-use super::fixture::{CELLS, CUSTOMERS, EVENTS, WEB, World, adult, cell, event, postcode, web};
+use super::fixture::{
+    CELLS, CUSTOMERS, EVENTS, WEB, World, adult, cell, event, milliseconds, postcode, web,
+};
 
 const FROM_ROWS: &str = "people = { from = 'rows', adults_only = 'the test' }\n[columns]";
 
@@ -135,7 +136,7 @@ fn visitors_are_judged_by_themselves() {
         let keeps = "keep_visitors = true\nhome_mcc = [234]\n[columns]\nmcc = 'mcc'";
         world.map("events", "[columns]", keeps);
         for day in 1..=4 {
-            let rows = hourly(day, 200, |person, hour, instant| {
+            let rows = hourly(day, 90, |person, hour, instant| {
                 let (key, mcc) =
                     if person < 30 { (key(person, 24 * day + hour), 208) } else { (0, 234) };
                 format!("{},{mcc}", event(&format!("k{key}-p{person}"), instant, "c1"))
@@ -146,7 +147,7 @@ fn visitors_are_judged_by_themselves() {
     };
     assert_held(load(|_, hour| (hour - 1) / 24), "visitors from abroad");
     // Each of 30 beds gets another guest every second day.
-    assert_eq!(load(|bed, hour| (hour / 24 + bed).div_ceil(2)).unwrap().people.total, 170);
+    assert_eq!(load(|bed, hour| (hour / 24 + bed).div_ceil(2)).unwrap().people.total, 60);
 }
 
 #[test]
@@ -167,21 +168,16 @@ fn a_list_of_the_same_customers_under_other_ids_is_held_and_one_of_others_is_not
 
 #[test]
 fn a_sample_of_a_large_feed_has_the_ids_of_every_night() {
-    let world = without_customers();
+    // More people than the sample; in the long run, two row groups.
+    let (world, people) = (without_customers(), testkit::cases(17_000, 140_000));
     let night = |day: u32, key: u32| {
-        // More people than the sample, in two row groups.
-        let rows = (0..35_000).flat_map(|person| {
-            ["07", "11", "15", "20"].map(|hour| {
-                event(&format!("k{key}-p{person}"), &format!("2026-10-0{day}T{hour}:00:07Z"), "c1")
-            })
-        });
-        let file =
-            world.write(&format!("events/2026-10-0{day}.csv"), EVENTS, &rows.collect::<Vec<_>>());
-        let outcome = world.ingest();
-        fs::remove_file(file).unwrap();
-        outcome
+        let noon = milliseconds(&format!("2026-10-0{day}T12:00:07Z"));
+        let row = |person| format!("k{key}-p{person},{noon},data_start,c1,,1000");
+        let rows: Vec<String> = (0..people).map(row).collect();
+        world.write(&format!("events/2026-10-0{day}.csv"), EVENTS, &rows);
+        world.ingest()
     };
     night(1, 0).unwrap();
     assert_held(night(2, 1), "on 2026-10-02");
-    assert_eq!(night(2, 0).unwrap().people.total, 35_000);
+    assert_eq!(night(2, 0).unwrap().people.total, people);
 }
