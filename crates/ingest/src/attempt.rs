@@ -16,7 +16,7 @@ use vault::markings::Concerned;
 use vault::{Vault, ranges};
 
 use crate::declare::Declaration;
-use crate::exclusions::MonthObjections;
+use crate::exclusions::{EarlierObjections, MonthObjections};
 use crate::lists::Lists;
 use crate::load::{Load, Setting};
 use crate::options::{Progress, Purpose, Terms};
@@ -157,13 +157,18 @@ impl Attempt<'_> {
         };
         let mut exclusions = ExclusionList::read(instance, vault)?;
         let objected = MonthObjections::of(&mut exclusions.entries, period);
-        let (mut manifest, book) =
-            Load::begin(setting, objected, progress)?.run(&files, &mut side_files, &mut report)?;
+        let mut earlier = EarlierObjections::before(instance, vault, period)?;
+        let (mut manifest, book) = Load::begin(setting, objected, &mut earlier, progress)?.run(
+            &files,
+            &mut side_files,
+            &mut report,
+        )?;
         // A held batch is tried every night, and its objections are new only once.
         let pseudonyms = manifest.periods.get(&report.period).map(|record| &record.pseudonyms);
         if purpose == Purpose::Load
             && (has_news || pseudonyms != Some(&vault.record(period).pseudonyms))
         {
+            earlier.apply(instance, vault, &batch, &mut exclusions.entries, &mut manifest)?;
             // The rejected rows of a day that is read again are in quarantine under their first batch.
             if !is_rereading {
                 // Before the commit: a crash in between leaves row locations that the next load writes again.

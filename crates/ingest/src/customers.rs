@@ -70,6 +70,8 @@ pub type Refused = BTreeMap<Reason, RoaringTreemap>;
 /// The people derived from complete accounts.
 #[derive(Default)]
 pub struct People {
+    /// How many SIMs their accounts have joined to a holder's first.
+    pub further_sims: u64,
     /// What they change.
     pub changes: Changes,
     /// The mark of each fresh person.
@@ -379,6 +381,7 @@ impl Folding<'_> {
         {
             return self.refuse(&names, &holder, count);
         }
+        self.people.further_sims += u64::try_from(holder.len() - 1).unwrap_or_default();
         if has_objected {
             self.exclude(&names, &holder, OBJECTED, Severity::Objection);
         } else {

@@ -19,12 +19,14 @@ use vault::sensitive::Shutter;
 
 use crate::objectors::Objectors;
 use crate::people::{Excluded, People};
-use crate::register::Register;
+use crate::register::{Register, Status};
 use crate::retention::remove_excluded;
 use crate::subscriber_id::IdReader;
 
+mod earlier;
 mod objections;
 
+pub(crate) use earlier::EarlierObjections;
 pub(crate) use objections::MonthObjections;
 
 /// Where format 7 kept the places of `quorate sensitive add`.
@@ -79,6 +81,31 @@ fn join(instance: &Instance, vault: &Vault, mut list: ExclusionList) -> Result<(
         std::fs::remove_file(&obsolete).map_err(|cause| io_error("remove", &obsolete, &cause))?;
     }
     sweep(instance, &manifest, WhileRead::Leave)
+}
+
+impl EarlierObjections {
+    /// Lists them, and makes them hold in the months of a batch's `manifest`.
+    pub(crate) fn apply(
+        self,
+        instance: &Instance,
+        vault: &Vault,
+        batch: &Batch,
+        entries: &mut Entries,
+        manifest: &mut Manifest,
+    ) -> Result<()> {
+        let mut joining = Joining { instance, vault, batch, name: random_name()?, entries };
+        for month in self.months {
+            let (mut listed, mut has_news) =
+                (MonthObjections::of(joining.entries, month.period), false);
+            for (name, tenure) in month.names {
+                has_news |= listed.note(name, tenure, Status::FORETOLD);
+            }
+            if has_news && let Some(record) = manifest.periods.get_mut(&month.period.to_string()) {
+                joining.month(month.period, record)?;
+            }
+        }
+        Ok(())
+    }
 }
 
 /// The batch that joins a vault and a list.

@@ -20,7 +20,7 @@ use crate::contract::Contracts;
 use crate::countries::Countries;
 use crate::customers::Exclusions;
 use crate::declare::Declaration;
-use crate::exclusions::MonthObjections;
+use crate::exclusions::{EarlierObjections, MonthObjections};
 use crate::intake::{Intake, SealedSet};
 use crate::listed::Listed;
 use crate::lists::Lists;
@@ -83,6 +83,7 @@ pub struct Load<'door> {
     objectors: Objectors,
     /// The month's part of the list of exclusions.
     month_objections: MonthObjections<'door>,
+    earlier_objections: &'door mut EarlierObjections,
     listed: Listed,
     lists: Lists,
     /// What the batch's lists change too much of.
@@ -166,6 +167,7 @@ impl<'door> Load<'door> {
     pub fn begin(
         setting: Setting<'door>,
         month_objections: MonthObjections<'door>,
+        earlier_objections: &'door mut EarlierObjections,
         progress: &'door mut dyn FnMut(Progress<'_>),
     ) -> Result<Self> {
         let Setting {
@@ -219,6 +221,7 @@ impl<'door> Load<'door> {
             keys: keys.clone(),
             objectors: Objectors::read(vault, instance)?,
             month_objections,
+            earlier_objections,
             listed: Listed::default(),
             lists,
             mass_changes: BTreeMap::new(),

@@ -20,17 +20,19 @@ impl<'list> MonthObjections<'list> {
         Self { by_name: entries.objections.entry(period.to_string()).or_default() }
     }
 
-    /// Adds a name that was an objector's on some days. Two tenures become one that spans both.
-    pub fn note(&mut self, name: u128, (first_day, last_day): Tenure, status: Status) {
+    /// Adds a name that was an objector's on some days, and returns whether that is news. Two tenures become one that spans both.
+    pub fn note(&mut self, name: u128, (first_day, last_day): Tenure, status: Status) -> bool {
         // A contract outside the month has no day.
         if first_day > last_day {
-            return;
+            return false;
         }
+        let before = self.by_name.get(&name).copied();
         let is_known = status != Status::FORETOLD;
         let noted = self.by_name.entry(name).or_insert(Objection { first_day, last_day, is_known });
         noted.first_day = noted.first_day.min(first_day);
         noted.last_day = noted.last_day.max(last_day);
         noted.is_known |= is_known;
+        before != Some(*noted)
     }
 
     /// Adds the names that a register has as objectors'.

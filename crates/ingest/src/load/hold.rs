@@ -22,6 +22,9 @@ const PEOPLE_PERCENT: u64 = 10;
 /// 50 people: fewer make no published group.
 const PEOPLE_LEAST: u64 = 50;
 
+/// The name under which a list's share of second and further SIMs is recorded beside its gaps.
+const FURTHER_SIMS: &str = "further SIMs";
+
 /// 2 % of the cells: masts are moved one by one.
 const CELLS_PERCENT: u64 = 2;
 
@@ -82,7 +85,12 @@ impl Load<'_> {
 
     /// Records the gaps of a whole list. A month's first has nobody to be held against, so its gaps are held against
     /// those of the month before.
-    pub(super) fn weigh_gaps(&mut self, rows: &Tally, out: &Exclusions) -> Result<()> {
+    pub(super) fn weigh_gaps(
+        &mut self,
+        rows: &Tally,
+        out: &Exclusions,
+        further_sims: u64,
+    ) -> Result<()> {
         // Objections never wait, and lists differ in how long they keep ended contracts.
         let left_out = out.iter().filter(|(why, _)| !["opt_out", "not_active"].contains(why));
         let mut gaps: BTreeMap<String, u64> =
@@ -105,7 +113,17 @@ impl Load<'_> {
                     self.mass_changes.insert(Class::Customers, what);
                 }
             }
+            // However the accounts were lost, each SIM of a person would count as somebody else.
+            let (now, before) =
+                (percent(further_sims), usual.get(FURTHER_SIMS).copied().unwrap_or_default());
+            if 2 * (now + 1) <= before && (before - now) * rows.read >= 100 * PEOPLE_LEAST {
+                let what = format!(
+                    "its accounts join {now} % of the SIMs to another of the same person, after {before} % in {month}"
+                );
+                self.mass_changes.entry(Class::Customers).or_insert(what);
+            }
         }
+        gaps.insert(FURTHER_SIMS.to_owned(), further_sims);
         self.lists.history.gaps_percent =
             gaps.into_iter().map(|(gap, sims)| (gap, percent(sims))).collect();
         Ok(())

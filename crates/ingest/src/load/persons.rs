@@ -114,7 +114,7 @@ impl<'door> Load<'door> {
 
     /// The pseudonyms on a list of objections.
     fn objectors_of(&mut self, file: &SourceFile) -> Result<(Vec<u128>, Tally)> {
-        let (mut ids, mut round) = (Vec::new(), BTreeMap::<u128, RoaringTreemap>::new());
+        let (mut ids, mut round) = (Vec::new(), BTreeMap::new());
         let is_list = file.only.is_none();
         let mut tally = self.read("objections", file, |load, chunk, tally| {
             for (row, number) in chunk.numbered() {
@@ -137,20 +137,26 @@ impl<'door> Load<'door> {
                             }
                         }
                     }
+                    let earlier_names = load.earlier_objections.names_of(&id);
                     if id.is_round() {
-                        round.entry(pseudonym).or_default().insert(number);
+                        let (rows, _) = round
+                            .entry(pseudonym)
+                            .or_insert((RoaringTreemap::new(), earlier_names));
+                        rows.insert(number);
                     } else {
+                        load.earlier_objections.note_listed(earlier_names);
                         ids.push(pseudonym);
                     }
                 }
             }
             Ok(())
         })?;
-        for (id, rows) in round {
+        for (id, (rows, earlier_names)) in round {
             if rows.len() > 1 {
                 // A spreadsheet made one number of several.
                 tally.refuse(Reason::RoundedId, &rows);
             } else {
+                self.earlier_objections.note_listed(earlier_names);
                 ids.push(id);
             }
         }
@@ -177,6 +183,7 @@ impl<'door> Load<'door> {
             let (own, mut rows) = ((rows_before, &*file.mapping), 0);
             let tally = self.read("customers", file, |load, chunk, tally| {
                 rows = chunk.first_row + u64::try_from(chunk.rows).unwrap_or_default();
+                load.earlier_objections.note_customers(chunk, &load.ids, Some(&file.mapping));
                 let taken =
                     load.customer_reader(postcodes).take(chunk, own, tally, &mut by_subscriber);
                 taken.map(|it| objecting.extend(it))
@@ -201,13 +208,8 @@ impl<'door> Load<'door> {
             for sim in sims {
                 self.listed.meet(sim.subscriber);
                 if sim.holder && sim.account != sim.subscriber && sim.exclusion().is_none() {
-                    with_account.extend(
-                        self.people
-                            .register
-                            .find(sim.account)
-                            .iter()
-                            .filter_map(|it| it.1.ordinal()),
-                    );
+                    let holders = self.people.register.find(sim.account);
+                    with_account.extend(holders.iter().filter_map(|(_, status)| status.ordinal()));
                 }
                 by_account.put(sim.account, sim)?;
             }
@@ -229,7 +231,7 @@ impl<'door> Load<'door> {
         );
         let people_before = self.record.people.len();
         let mut arrivals = self.people.arrivals(&self.record, memory);
-        let (mut out, mut refused) = (Exclusions::new(), Refused::new());
+        let (mut out, mut refused, mut further_sims) = (Exclusions::new(), Refused::new(), 0);
         for partition in 0..PARTITIONS {
             let mut sims = Vec::new();
             for sim in by_account.take(partition)? {
@@ -245,6 +247,7 @@ impl<'door> Load<'door> {
             let people = self.customer_reader(postcodes).fold(sims, &limits);
             marks.mark(&arrivals.add(people.changes)?, &people.marks, &self.pseudonymiser)?;
             mixed.extend(people.mixed);
+            further_sims += people.further_sims;
             for (why, sims) in people.out {
                 *out.entry(why).or_default() += sims;
             }
@@ -261,7 +264,7 @@ impl<'door> Load<'door> {
         }
         report.warnings.extend(too_young(&out, rows.kept));
         let named = arrivals.known_persons();
-        self.note_extent(named.len(), &rows, &out)?;
+        self.note_extent(named.len(), &rows, &out, further_sims)?;
         report.sims_excluded = out;
         let authority = Authority { days: standing.governed, is_overtaken };
         let told = self.people.take_in(arrivals, authority, &mut self.record)?;
@@ -295,7 +298,13 @@ impl<'door> Load<'door> {
     }
 
     /// Records whether the newest list is whole: whether it names nine in ten of the people who were counted.
-    fn note_extent(&mut self, named: u64, rows: &Tally, out: &Exclusions) -> Result<()> {
+    fn note_extent(
+        &mut self,
+        named: u64,
+        rows: &Tally,
+        out: &Exclusions,
+        further_sims: u64,
+    ) -> Result<()> {
         if self.lists.customers.is_overtaken {
             return Ok(());
         }
@@ -305,7 +314,7 @@ impl<'door> Load<'door> {
             self.lists.note_effect(Class::Customers, Effect::Part);
             return Ok(());
         }
-        self.weigh_gaps(rows, out)
+        self.weigh_gaps(rows, out, further_sims)
     }
 
     /// Gives the people of the first `tables` their new attributes; returns how many lose a known value.
@@ -336,6 +345,7 @@ impl<'door> Load<'door> {
         let (mut names, mut book) = (Vec::new(), Book::default());
         for file in &std::mem::take(&mut self.lists.objections_only) {
             let tally = self.read("objections", file, |load, chunk, tally| {
+                load.earlier_objections.note_customers(chunk, &load.ids, None);
                 let reader = load.customer_reader(postcodes);
                 let readable =
                     chunk.numbered().filter_map(|(row, number)| tally.add(number, Ok(row)));

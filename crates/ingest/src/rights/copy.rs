@@ -41,7 +41,7 @@ pub struct SubjectCopy {
 
 /// What becomes of the rows of somebody who was loaded and then left out.
 const UNLINKED: &str = "this number is excluded in a month that is not listed here: any rows of that month are not counted, can \
-                        no longer be linked to the person, and will be deleted by the next purge. `quorate subject status` \
+                        no longer be linked to the person, and are deleted by an erasure or the next purge. `quorate subject status` \
                         shows each month";
 
 /// What a copy says when rows under the number are left out.

@@ -45,12 +45,16 @@ fn keys_live_apart_and_are_readable_by_their_owner_alone() {
     assert_eq!(mode(&folder), 0o700);
     let key = folder.join("pseudonym-2026-10.key");
     assert_eq!((mode(&key), fs::read(&key).unwrap().len()), (0o600, 32));
-    // The vault's lock file is in the same folder.
+    // The list of exclusions and the vault's lock file are in the same folder.
     let [people, rows, stays] =
         ["people", "rows", "stays"].map(|it| folder.join(format!("{it}-2026-10.key")));
     assert_eq!([&people, &rows, &stays].map(|it| mode(it)), [0o600; 3]);
-    assert_eq!(files_below(&folder), [people, key.clone(), rows, stays, folder.join("vault.lock")]);
+    assert_eq!(
+        files_below(&folder),
+        [folder.join("exclusions"), people, key.clone(), rows, stays, folder.join("vault.lock")]
+    );
     assert_eq!(mode(&folder.join("vault.lock")), 0o600);
+    assert_eq!(mode(&folder.join("exclusions")), 0o600);
     let before = fs::read(&key).unwrap();
     world.write("customers.csv", CUSTOMERS, &[adult("test-000002")]);
     world.ingest().unwrap();

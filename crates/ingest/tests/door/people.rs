@@ -378,3 +378,31 @@ fn midnight_at_any_offset_is_the_date_of_birth_that_is_written() {
     world.write("customers.csv", CUSTOMERS, &[adult("test-000001"), child]);
     assert_eq!(world.ingest_as("2026-10", None).unwrap().sims_excluded["under_18"], 1);
 }
+
+#[test]
+fn a_list_whose_accounts_stop_joining_sims_waits_however_they_are_written() {
+    // 45 people have three SIMs each, among 1,000 SIMs.
+    let list = |account_of: &dyn Fn(usize) -> String| -> Vec<String> {
+        let row = |sim: usize| {
+            let id = format!("test-{sim:06}");
+            if sim < 135 {
+                adult(&id).replace(&format!("{id}-account"), &account_of(sim))
+            } else {
+                adult(&id)
+            }
+        };
+        (0..1_000).map(row).collect()
+    };
+    let (world, sound) = (World::new(), list(&|sim| format!("holder-{}", sim / 3)));
+    let load = |rows: &[String], month: &str| {
+        world.write("customers.csv", CUSTOMERS, rows);
+        world.ingest_as(month, None).map(|report| report.people.total).map_err(|cause| cause.code())
+    };
+    assert_eq!(load(&sound, "2026-10"), Ok(910));
+    for spoilt in
+        [list(&|_| "0".to_owned()), list(&|_| String::new()), list(&|sim| format!("line-{sim}"))]
+    {
+        assert_eq!(load(&spoilt, "2026-11"), Err(error::Code::I27));
+    }
+    assert_eq!(load(&sound, "2026-11"), Ok(910));
+}

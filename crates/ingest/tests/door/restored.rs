@@ -202,3 +202,27 @@ fn a_marked_site_and_a_delivered_place_hold_at_once_and_outlive_the_vault() {
     mark(false);
     assert!(is_withheld(), "the month lacks a day of it");
 }
+
+#[test]
+fn an_objection_in_the_files_of_a_later_month_reaches_this_one() {
+    let world = loaded();
+    let copy = VaultCopy::of(&world);
+    fs::remove_dir_all(world.raw.join("web")).unwrap();
+    let objecting = |id: &str| adult(id).replace(",true,false,", ",true,true,");
+    // The third number has gone to somebody else, who objects.
+    let next_holder =
+        objecting(PEOPLE[2]).replace("-account", "-other").replace("2020-01-01", "2026-11-02");
+    world.write(
+        "customers.csv",
+        CUSTOMERS,
+        &[adult(PEOPLE[0]), objecting(PEOPLE[1]), next_holder, adult(PEOPLE[3])],
+    );
+    world.write("opt_out.csv", "subscriber_id", &[PEOPLE[0].to_owned()]);
+    world.ingest_as("2026-11", None).unwrap();
+    let october =
+        Vault::open(&world.instance).unwrap().snapshot("2026-10".parse().unwrap()).unwrap();
+    assert_eq!(october.excluded.len(), 2);
+    copy.put_back(&world);
+    apply(&world.instance).unwrap();
+    assert_eq!(counted(&world), [false, false, true, true, true]);
+}

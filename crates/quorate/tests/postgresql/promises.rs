@@ -92,7 +92,9 @@ impl Life {
             Step::OptOut { band, month } => {
                 town.write("opt_out.csv", "subscriber_id", ids_of(band).lines().map(str::to_owned));
                 town.run(&format!("ingest opt_out.csv --period {}", MONTHS[month]));
-                model.objected[month].insert(band);
+                for bands in &mut model.objected[..=month] {
+                    bands.insert(band);
+                }
             }
             Step::MarkSite { site } => {
                 town.write("marked.csv", "site,sensitive", [format!("{},true", SITES[site])]);
