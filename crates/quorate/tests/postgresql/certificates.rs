@@ -123,7 +123,7 @@ fn settings_variables_and_client_certificates_work_as_in_psql() {
         assert_eq!(psql.status.success(), refusal.is_none(), "{case}: {psql:?}");
         let ours = run(Command::new(super::program())
             .arg("--config")
-            .arg(folder.path().join("data"))
+            .arg(folder.path().join("data/quorate.toml"))
             .arg("mirror"));
         let message = String::from_utf8_lossy(&ours.stderr);
         assert_eq!(ours.status.success(), refusal.is_none(), "{case}: {message}");
