@@ -151,8 +151,14 @@ impl Table {
             let keys = file.keys.iter().map(|it| it.name());
             let with_keys =
                 self.schema(&columns.iter().copied().chain(keys).collect::<Vec<_>>())?;
-            hidden::filled(&self.listed(file, wanted, &with_keys)?, cells, &file.keys, &read)
-                .map_err(broken)
+            hidden::filled(
+                &self.name,
+                &self.listed(file, wanted, &with_keys)?,
+                cells,
+                &file.keys,
+                &read,
+            )
+            .map_err(broken)
         };
         let parts = self.files_with(wanted).map(of_file).collect::<Result<Vec<_>>>()?;
         let rows = concat_batches(&read, &parts).map_err(broken)?;

@@ -13,6 +13,7 @@ use publication::{ALL, OUTAGE};
 
 /// A row for each of `cells`. `listed` has some of them in the same order, with `keys` and the columns of `schema`.
 pub(super) fn filled(
+    table: &str,
     listed: &RecordBatch,
     mut cells: GridCells<'_>,
     keys: &[Dimension],
@@ -47,6 +48,7 @@ pub(super) fn filled(
         }
         let values = take(column(name)?, &positions, None)?;
         match name {
+            super::LEVEL => Ok(Arc::new(StringArray::from(vec![table; positions.len()]))),
             "status" => zip(&is_not_null(&positions)?, &values, &statuses),
             OUTAGE => Ok(Arc::new(outages.clone())),
             _ => Ok(values),
