@@ -1,7 +1,7 @@
 //! All that a partner can read. Tables come from the catalogs and pages from their links, so new ones are found too.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
-use std::io::{Read, Write};
+use std::io::{Cursor, Read, Write};
 use std::net::TcpStream;
 
 use super::town::Town;
@@ -22,10 +22,13 @@ const PUBLIC: [&str; 8] = [
     "/transparency",
 ];
 
+/// What precedes the token of a form, which is new on every page.
+const TOKEN: &str = "name=\"token\" value=\"";
+
 /// The rows of all tables of a schema as lines of JSON; a table without rows is left out.
 pub fn tables(schema: &str, ask: impl Fn(&str) -> String) -> Seen {
     let select = ask(&format!(
-        "SELECT string_agg(format('SELECT %L, to_jsonb(t)::text FROM {schema}.%1$I t', table_name), ' UNION ALL ') \
+        "SELECT string_agg(format('SELECT %L, jsonb_strip_nulls(to_jsonb(t))::text FROM {schema}.%1$I t', table_name), ' UNION ALL ') \
          FROM information_schema.tables WHERE table_schema = '{schema}'"
     ));
     let mut seen = Seen::new();
@@ -53,7 +56,7 @@ impl<'server> Visitor<'server> {
         serving.until_ready(name);
         let mut visitor = Self { serving, name, cookie: String::new() };
         let page = visitor.get("/sign-in");
-        let token = between(&page, "name=\"token\" value=\"", '"').next().unwrap();
+        let token = between(&page, TOKEN, '"').next().unwrap();
         let fields = [("name", name), ("password", PASSWORD), ("token", token)];
         let form = form_urlencoded::Serializer::new(String::new()).extend_pairs(fields).finish();
         assert!(visitor.send("POST /sign-in", &form).starts_with("303"));
@@ -73,8 +76,8 @@ impl<'server> Visitor<'server> {
         );
         socket.write_all(request.as_bytes()).unwrap();
         socket.read_to_end(&mut reply).unwrap();
-        let reply = String::from_utf8_lossy(&reply);
-        let (head, body) = reply.split_once("\r\n\r\n").unwrap();
+        let end = reply.windows(4).position(|bytes| bytes == b"\r\n\r\n").unwrap();
+        let (head, body) = (str::from_utf8(&reply[..end]).unwrap(), text_of(&reply[end + 4..]));
         if let Some(cookie) =
             between(head, "set-cookie: ", ';').find(|cookie| cookie.contains("session="))
         {
@@ -110,10 +113,23 @@ impl<'server> Visitor<'server> {
                     waiting.push_back(link.to_owned());
                 }
             }
-            seen.insert(path, page);
+            let tokens = between(&page, TOKEN, '"');
+            seen.insert(path, tokens.fold(page.clone(), |page, token| page.replace(token, "")));
         }
         seen
     }
+}
+
+/// Of an archive or a workbook, each file with its name and checksum, apart from the one with the time of the download.
+fn text_of(body: &[u8]) -> String {
+    let Ok(mut archive) = zip::ZipArchive::new(Cursor::new(body)) else {
+        return String::from_utf8_lossy(body).into_owned();
+    };
+    let files = (0..archive.len()).map(|number| {
+        let file = archive.by_index(number).unwrap();
+        format!("{} {}\n", file.name().unwrap(), file.crc32())
+    });
+    files.filter(|line| !line.starts_with("docProps/core.xml")).collect()
 }
 
 /// An address without the fields that only choose a place or a time; one of each kind is followed.

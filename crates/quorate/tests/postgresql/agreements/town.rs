@@ -15,13 +15,13 @@ use crate::{Postgres, add_user};
 pub const PRODUCTS: [&str; 4] = ["residents", "daily_presence", "footfall", "catchment"];
 
 /// Only LU7 has so many people, and the totals that include it.
-pub const CROWD: u32 = 1_800;
+pub const CROWD: u32 = 2_600;
 
-/// Sectors, with their masts and residents. Those of the first two spend the day in each other's.
+/// Sectors, with their masts and residents. Each of the first two swaps 900 people with the third by day.
 const SECTORS: [(&str, &str, u32); 3] = [
-    ("LU1 3", "51.87199,-0.41124", 600),
-    ("LU3 3", "51.91973,-0.4582", 600),
-    ("LU7 2", "51.91761,-0.67965", 2_200),
+    ("LU1 3", "51.87199,-0.41124", 900),
+    ("LU3 3", "51.91973,-0.4582", 900),
+    ("LU7 2", "51.91761,-0.67965", 3_600),
 ];
 
 /// Tuesdays. The baselines of 24 November reach into October, and those of 1 December are of November alone.
@@ -97,7 +97,7 @@ fn released() -> PathBuf {
     );
     edit(&policy, "coverage = []", "coverage = [\"LU\"]");
     edit(&policy, "rho = \"0.05\"", "rho = \"0.5\"");
-    // The whole budget goes to few products, so that 600 people are always published.
+    // The whole budget goes to few products, so that 900 people are always published.
     let text = fs::read_to_string(&policy).unwrap();
     let is_kept = |line: &&str| {
         !line.contains(".toml\"")
@@ -108,7 +108,8 @@ fn released() -> PathBuf {
         write_raw(&root.join(month), month, days);
         run(&data, &format!("ingest ../{month} --period {month}"));
         fs::remove_dir_all(root.join(month)).unwrap();
-        for product in PRODUCTS {
+        // Only those by day need several months.
+        for product in if month == "2026-11" { &PRODUCTS[..] } else { &PRODUCTS[1..3] } {
             run(&data, &format!("release run {product} --period {month}"));
         }
     }
@@ -156,8 +157,12 @@ fn write_raw(folder: &Path, month: &str, days: &[u8]) {
                 let (.., residents) = SECTORS[home];
                 for person in 0..residents {
                     for hour in [1, 7, 9, 11, 13, 16, 18, 22] {
-                        let cell =
-                            if home < 2 && (9..=16).contains(&hour) { 1 - home } else { home };
+                        let cell = match (home, person) {
+                            _ if !(9..=16).contains(&hour) => home,
+                            (2, ..900) => 0,
+                            (2, 900..1_800) => 1,
+                            _ => 2,
+                        };
                         writeln!(
                             text,
                             "s{home}-{person},{}000,c{cell},1",
