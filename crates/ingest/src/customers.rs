@@ -491,10 +491,7 @@ impl Folding<'_> {
                 let unmarked = mark == Mark::MIXED || is_moved || ordinals.len() > 1;
                 let is_other = self.limits.holders.mark(person).map_or(unmarked, |it| it != mark);
                 self.people.mixed.extend(is_other.then_some(person));
-                // Another account cannot vouch for the rows of a suspended one.
-                let is_stranger =
-                    is_other && self.limits.holders.mark(person).is_some_and(Mark::is_proof);
-                if !(is_stranger && self.customers.excluded.suspended.contains(person)) {
+                if !(is_other && self.customers.excluded.changed_hands.contains(person)) {
                     self.people.changes.verdicts.confirmed.insert(person);
                 }
             }

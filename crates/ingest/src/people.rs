@@ -206,6 +206,7 @@ impl<'batch> People<'batch> {
         self.excluded.objected |= merged;
         self.excluded.children -= &self.excluded.objected;
         self.excluded.suspended -= self.excluded.to_delete();
+        self.excluded.changed_hands &= &self.excluded.suspended;
         if self.excluded != self.excluded_before {
             let stem = format!("{}/suppressed-{}", self.period, record.batches.len());
             let leaves_nothing_to_purge = record.compacted == record.excluded

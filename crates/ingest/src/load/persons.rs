@@ -335,6 +335,7 @@ impl<'door> Load<'door> {
                  start_date, so that each holder is counted on their own days",
                 corrected.replaced.len()
             ));
+            self.people.excluded.changed_hands.extend(&corrected.replaced);
             self.people.excluded.suspended.extend(corrected.replaced);
         }
         Ok(corrected.contradicted)

@@ -42,6 +42,8 @@ pub struct Excluded {
     pub children: RoaringBitmap,
     /// The newest list that has them does not show one adult who may be counted.
     pub suspended: RoaringBitmap,
+    /// Those of the suspended whose number changed hands on an unknown day: only their first holder brings them back.
+    pub changed_hands: RoaringBitmap,
     /// On these days they hold rows of a number that now leads to another person. To count both would count one
     /// human twice (privacy model §1), so they wait until the days are read again.
     pub entangled: BTreeMap<u32, DaysByClass>,
@@ -66,7 +68,12 @@ impl Excluded {
             let events: &UInt64Array = column(batch, 2, &path)?;
             let web: &UInt64Array = column(batch, 3, &path)?;
             for (row, &person) in persons.values().iter().enumerate() {
-                let mut by_cause = [&mut all.objected, &mut all.children, &mut all.suspended];
+                let mut by_cause = [
+                    &mut all.objected,
+                    &mut all.children,
+                    &mut all.changed_hands,
+                    &mut all.suspended,
+                ];
                 if let Some(persons) = by_cause.get_mut(usize::from(causes.value(row))) {
                     persons.insert(person);
                 }
@@ -77,6 +84,7 @@ impl Excluded {
             }
             Ok(())
         })?;
+        all.suspended |= &all.changed_hands;
         Ok(all)
     }
 
@@ -90,7 +98,8 @@ impl Excluded {
             return Ok(None);
         }
         let cause = |person| {
-            let mut by_cause = (0..).zip([&self.objected, &self.children, &self.suspended]);
+            let mut by_cause =
+                (0..).zip([&self.objected, &self.children, &self.changed_hands, &self.suspended]);
             by_cause
                 .find(|(_, persons)| persons.contains(person))
                 .map_or(u8::MAX, |(cause, _)| cause)
