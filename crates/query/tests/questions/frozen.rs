@@ -39,7 +39,10 @@ pub fn unpacked() -> TempDir {
 fn plans_and_seeded_releases_of_a_stored_folder_are_frozen() {
     let folder = unpacked();
     let instance = Instance::open(&folder.path().join("data")).unwrap();
-    let snapshot = Vault::open(&instance).unwrap().snapshot("2026-10".parse().unwrap()).unwrap();
+    let (vault, month) = (Vault::open(&instance).unwrap(), "2026-10".parse().unwrap());
+    // Frozen figures need frozen sites too, and some of the folder's have become sensitive.
+    let sites = vault.sites_of(month).unwrap();
+    let snapshot = vault::Snapshot { sites, ..vault.snapshot(month).unwrap() };
     let policy = Policy::read(&instance).unwrap();
     let run = Run::new(&instance, &policy, Program { name: "test", digest: "test" }).unwrap();
     let (cache, database) = (SnapshotCache::default(), (Database::Protected, None));
