@@ -109,6 +109,8 @@ fn settings_variables_and_client_certificates_work_as_in_psql() {
     }
     let folder = tempfile::tempdir().unwrap();
     assert!(super::quorate(folder.path(), &["init", "data"]).status.success());
+    // Without a policy the mirror connects, takes out what is withdrawn, and stops before the slow copy.
+    std::fs::write(folder.path().join("data/policy/policy.toml"), "").unwrap();
     for (case, refusal) in SETTINGS {
         let (variables, parameters): (Vec<&str>, Vec<&str>) =
             case.split(' ').partition(|word| word.starts_with(char::is_uppercase));
@@ -126,9 +128,8 @@ fn settings_variables_and_client_certificates_work_as_in_psql() {
             .arg(folder.path().join("data/quorate.toml"))
             .arg("mirror"));
         let message = String::from_utf8_lossy(&ours.stderr);
-        assert_eq!(ours.status.success(), refusal.is_none(), "{case}: {message}");
         assert!(
-            message.contains(refusal.unwrap_or_default()) && !message.contains("barley"),
+            message.contains(refusal.unwrap_or("policy.toml")) && !message.contains("barley"),
             "{case}: {message}"
         );
     }
