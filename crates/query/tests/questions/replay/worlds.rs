@@ -75,6 +75,8 @@ pub static WORLDS: LazyLock<Worlds> = LazyLock::new(|| {
     remove_steady(&raw.join("customers.csv"));
     let neighbours = [without_roaming, load("without-steady").0];
     assert_eq!(neighbours.each_ref().map(|it| it.persons + 1), [whole.persons; 2]);
+    // The last load has written the list of exclusions in the shared key folder.
+    ingest::exclusions::apply(&instance).unwrap();
     // Ten times the default budget, so that a small world publishes cells, and their sums are drawn.
     product::write_preset(&instance.policy_dir(), NonZeroU64::new(10).unwrap()).unwrap();
     let main = instance.policy_dir().join("policy.toml");
