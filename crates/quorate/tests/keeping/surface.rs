@@ -1,6 +1,6 @@
 //! No name that a released version offered to programs is ever taken away.
 //!
-//! Each file in `tests/surface` lists those of one version. To add one, run this test at that version with
+//! Each file in `tests/surface` lists those that one version added. To add one, run this test at that version with
 //! `QUORATE_SURFACE` set to the new file; `QUORATE_PROGRAM` may name its program. Before committing it, take out the keys
 //! that a new release has only with some noise, such as `left_alone`, those below `quality`, and most of `metrics.csv`.
 
