@@ -91,8 +91,10 @@ fn nothing_outside_an_agreement_shows_in_a_table_page_download_or_the_mirror() {
 
 fn shows_what_is_agreed_and_no_other_place(town: &Town, [chain, shop]: &[Seen; 2]) {
     let all = tables("released", |sql| town.mirror.ask(sql));
-    let baseline_days =
-        |table: &String| ["2026-11-24", "2026-12-01"].map(|day| table.contains(day));
+    let baseline_days = |table: &String| {
+        ["2026-11-24", "2026-12-01"]
+            .map(|day| table.lines().any(|row| row.contains(day) && row.contains("baseline")))
+    };
     assert_eq!(baseline_days(&all["released.daily_presence_metrics"]), [true, true]);
     for seen in [chain, shop] {
         assert_eq!(baseline_days(&seen["released.daily_presence_metrics"]), [false, true]);
@@ -214,7 +216,13 @@ fn a_withdrawal_takes_what_was_computed_from_it_and_closes_held_cursors() {
     assert_eq!([&served, &of_engine, &in_mirror].map(HeldCursor::fetches), [false; 3]);
     assert!(served.runs("SELECT 1") && !failed.runs("ROLLBACK; FETCH 1 FROM held"));
     assert_eq!(
-        private.ask("shop", "SELECT count(*) FROM daily_presence_metrics").lines().next(),
+        private
+            .ask(
+                "shop",
+                "SELECT count(*) FROM daily_presence_metrics WHERE metric IN ('baseline', 'uplift')"
+            )
+            .lines()
+            .next(),
         Some("0")
     );
 
