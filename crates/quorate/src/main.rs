@@ -73,7 +73,7 @@ enum Command {
     /// List, add and remove sensitive places, where nobody is counted.
     #[command(subcommand)]
     Sensitive(command::sensitive::Sensitive),
-    /// Show the people, places and sites that are never counted, and go on after a loss of their list.
+    /// Show the list of people, places and sites that are never counted, or recover it.
     #[command(subcommand)]
     Exclusions(command::exclusions::Exclusions),
     /// List the sites and apps that are counted, add some, or take a newer list.

@@ -32,6 +32,7 @@ pub struct World {
     folder: TempDir,
     pub instance: Instance,
     pub raw: PathBuf,
+    is_twin: bool,
 }
 
 impl World {
@@ -43,7 +44,7 @@ impl World {
         let raw = folder.path().join("raw");
         fs::create_dir_all(&raw).unwrap();
         fs::write(raw.join("_SUCCESS"), "").unwrap();
-        let world = Self { folder, instance, raw };
+        let world = Self { folder, instance, raw, is_twin: false };
         // Most operators of the tests have no visitors.
         let own = "home_mcc = [1]   # your own network; rows with other codes and no customer record count as visitors\n";
         world.map("events", own, "");
@@ -53,7 +54,7 @@ impl World {
 
     /// Another empty instance with the same keys.
     pub fn twin(&self) -> Self {
-        let mut twin = Self::new();
+        let mut twin = Self { is_twin: true, ..Self::new() };
         twin.instance.config.keys_dir.clone_from(&self.instance.config.keys_dir);
         twin
     }
@@ -105,6 +106,11 @@ impl World {
 
     /// Loads into another period, or some days.
     pub fn ingest_as(&self, period: &str, days: Option<&str>) -> Result<IngestReport> {
+        // A twin would take the other's list of exclusions for its own, from before a restore.
+        let list = self.instance.config.keys_dir.join("exclusions");
+        if self.is_twin && list.exists() && Vault::open(&self.instance)?.periods()?.is_empty() {
+            fs::remove_file(list).unwrap();
+        }
         let days = days.map(|it| it.parse().unwrap());
         let options =
             IngestOptions { period: Some(period.parse()?), days, ..IngestOptions::default() };

@@ -172,7 +172,9 @@ fn a_nightly_run_reads_a_busy_bucket_and_takes_its_objections_to_earlier_months(
     let said = night();
     let vault =
         vault::Vault::open(&vault::instance::Instance::open(&world.path("data")).unwrap()).unwrap();
-    let objected: Vec<u64> = vault.manifest().periods.values().map(|it| it.objected).collect();
+    let months = vault.periods().unwrap().into_iter();
+    let objected: Vec<usize> =
+        months.map(|month| vault.snapshot(month).unwrap().excluded.len()).collect();
     assert_eq!(objected, [3, 3], "{said}");
 }
 

@@ -468,7 +468,7 @@ fn one_table_has_excursions_and_overnight_journeys_and_nights_only_of_the_latter
     let world = world("inbound");
     world.edit("data/mapping/events.toml", "[columns]", "keep_visitors = true\n[columns]");
     let guest = |it: u32| {
-        let hours = if it < 6_000 { [0, 3, 6] } else { [10, 12, 14] };
+        let hours = if it < 6_000 { [0, 3, 6, 12] } else { [10, 11, 12, 14] };
         hours.map(|hour| (10_000 + it, hour, 0, "data_start,0,208"))
     };
     let customers = (0..1_000).flat_map(|it| night(it, 0));

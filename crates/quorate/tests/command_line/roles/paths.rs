@@ -146,6 +146,7 @@ const ELSEWHERE: &[&str] = &[
     // It gives the partner nothing; `place/partners.rs` tests who may read what it makes.
     "release run",
     "thaw",
+    "exclusions confirm",
     "officer approve",
     "officer remove",
     "user",
