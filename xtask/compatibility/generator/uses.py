@@ -88,6 +88,9 @@ def call(syntax: Syntax, path: str, item: Item, outer: Generics) -> str:
         if borrowing.type(output) != result:
             types[0], result = borrowing.type(inputs[0][1]), borrowing.type(output)
             generics += Generics(() if receiver["lifetime"] else ("'this",))
+    # No value can stand for a closure whose arguments have no public path.
+    if any(is_inferred(argument) and argument.startswith("impl ") for argument in types):
+        return ""
     parameters = ", ".join(f"a{at}: {it}" for at, it in enumerate(types) if not is_inferred(it))
     arguments = ", ".join("any()" if is_inferred(it) else f"a{at}" for at, it in enumerate(types))
     explicit = angled(it for it in own.names if not it.startswith("'"))
