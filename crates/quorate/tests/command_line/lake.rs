@@ -170,8 +170,10 @@ fn a_nightly_run_reads_a_busy_bucket_and_takes_its_objections_to_earlier_months(
     let table = objections().map(|(name, bytes)| (format!("{PREFIX}/{name}"), bytes));
     bucket.lock().unwrap().objects.extend(table);
     let said = night();
-    let vault =
-        vault::Vault::open(&vault::instance::Instance::open(&world.path("data")).unwrap()).unwrap();
+    let mut instance = vault::instance::Instance::open(&world.path("data")).unwrap();
+    instance.config.keys_dir =
+        fs::read_dir(world.path("state/quorate")).unwrap().next().unwrap().unwrap().path();
+    let vault = vault::Vault::open(&instance).unwrap();
     let months = vault.periods().unwrap().into_iter();
     let objected: Vec<usize> =
         months.map(|month| vault.snapshot(month).unwrap().excluded.len()).collect();
