@@ -251,12 +251,14 @@ mod tests {
     fn growing_circles_set_no_small_group_apart_unless_the_guard_is_left_out() {
         let land = Geography::built_in();
         let atlas = Atlas::new(land);
+        let fitted = |step: i32| {
+            let centre = (53.4794 + 0.01 * f64::from(step % 3), -2.2453);
+            Shape::circle(centre, f64::from(300 + 50 * step)).unwrap().fit(land, &atlas).sectors
+        };
+        let circles: Vec<_> = (0..60).map(fitted).collect();
         let smallest = |is_guarded: bool| {
             let (mut atoms, mut zones) = (atoms(), Vec::new());
-            for step in 0..60 {
-                let centre = (53.4794 + 0.01 * f64::from(step % 3), -2.2453);
-                let circle = Shape::circle(centre, f64::from(300 + 50 * step));
-                let drawn = circle.unwrap().fit(land, &atlas).sectors;
+            for drawn in circles.clone() {
                 let zone = if is_guarded { atoms.snapped(&drawn) } else { drawn };
                 assert!(!is_guarded || atoms.slivers(&zone).is_empty());
                 atoms.add(&zone);
