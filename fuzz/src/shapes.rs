@@ -4,13 +4,13 @@
 
 use libfuzzer_sys::fuzz_target;
 
-#[path = "../../crates/ingest/src/shapes/dbase.rs"]
+#[path = "../../crates/ingest/src/readers/shapes/dbase.rs"]
 mod dbase;
-#[path = "../../crates/ingest/src/shapes/kml.rs"]
+#[path = "../../crates/ingest/src/readers/shapes/kml.rs"]
 mod kml;
-#[path = "../../crates/ingest/src/shapes/record.rs"]
+#[path = "../../crates/ingest/src/readers/shapes/record.rs"]
 mod record;
-#[path = "../../crates/ingest/src/shapes/shapefile.rs"]
+#[path = "../../crates/ingest/src/readers/shapes/shapefile.rs"]
 mod shapefile;
 
 const NEXT: &[u8] = b"|next|";

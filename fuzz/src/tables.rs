@@ -9,26 +9,26 @@ use std::sync::Arc;
 use arrow::datatypes::{DataType, Field, Schema};
 use libfuzzer_sys::fuzz_target;
 
-#[path = "../../crates/ingest/src/rows/batch.rs"]
+#[path = "../../crates/ingest/src/readers/rows/batch.rs"]
 mod batch;
-#[path = "../../crates/ingest/src/rows/comments.rs"]
+#[path = "../../crates/ingest/src/readers/rows/comments.rs"]
 mod comments;
-#[path = "../../crates/ingest/src/rows/delimited.rs"]
+#[path = "../../crates/ingest/src/readers/rows/delimited.rs"]
 mod delimited;
-#[path = "../../crates/ingest/src/rows/depth.rs"]
+#[path = "../../crates/ingest/src/readers/rows/depth.rs"]
 mod depth;
-#[path = "../../crates/ingest/src/rows/json.rs"]
+#[path = "../../crates/ingest/src/readers/rows/json.rs"]
 mod json;
-#[path = "../../crates/ingest/src/rows/layout.rs"]
+#[path = "../../crates/ingest/src/readers/rows/layout.rs"]
 mod layout;
-#[path = "../../crates/ingest/src/rows/listing.rs"]
+#[path = "../../crates/ingest/src/readers/rows/listing.rs"]
 mod listing;
 #[path = "../../crates/ingest/src/mapping/csv_options.rs"]
 mod mapping;
-#[path = "../../crates/ingest/src/rows/spaced.rs"]
+#[path = "../../crates/ingest/src/readers/rows/spaced.rs"]
 mod spaced;
 // A file that is named by `path` would look for its own modules beside itself.
-#[path = "../../crates/ingest/src/rows"]
+#[path = "../../crates/ingest/src/readers/rows"]
 mod reader {
     pub mod workbook;
 }

@@ -14,16 +14,18 @@ use jiff::SignedDuration;
 use jiff::tz::TimeZone;
 use serde::{Deserialize, Serialize};
 
-use crate::coordinate_pair::PairOrder;
-use crate::network::country_of;
-use crate::schema::{Class, Kind};
-use crate::shapes::Crs;
+use crate::record::coordinate_pair::PairOrder;
+use crate::record::crs::Crs;
+use crate::record::network_codes::country_of;
+use crate::record::schema::{Class, Kind};
 use crate::store::Beside;
 use vault::manifest::Basis;
 
 mod accounts;
 mod contract_mode;
 mod csv_options;
+pub(crate) mod folder;
+pub(crate) mod for_workers;
 mod meanings;
 mod month_names;
 mod pattern;

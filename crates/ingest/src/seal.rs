@@ -8,18 +8,24 @@ use std::sync::Arc;
 use reference::SiteList;
 use serde::{Deserialize, Serialize};
 
-use crate::calendar::{Calendar, DaySet};
-use crate::cleaning::Dropped;
-use crate::key::{Row, day_of};
+use crate::record::calendar::{Calendar, DaySet};
+use crate::record::sort_key::{Row, day_of};
+use crate::seal::cleaning::Dropped;
 use vault::stay::StayRow;
 
 mod burst;
+pub(crate) mod cleaning;
 mod day;
+pub(crate) mod held_rows;
+pub(crate) mod intake;
+pub(crate) mod on_cluster;
 mod presence;
 mod segment;
 mod session;
+pub(crate) mod sort;
 mod spells;
 mod stay;
+pub(crate) mod table_pipeline;
 mod visit;
 
 pub use day::{DayTable, DayWriter, SealedDays};
@@ -44,7 +50,7 @@ pub enum Of {
     /// Events.
     Events(Box<Places>),
     /// Web records.
-    Web(#[serde(with = "crate::wire::sites")] Arc<SiteList>),
+    Web(#[serde(with = "crate::mapping::for_workers::sites")] Arc<SiteList>),
 }
 
 /// What the rows of one day and some whole persons became.

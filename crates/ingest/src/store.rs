@@ -5,6 +5,7 @@
 //! few megabytes, and at most one per reader waits in memory.
 
 pub(crate) mod logged;
+pub(crate) mod name_dates;
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::fmt::Display;

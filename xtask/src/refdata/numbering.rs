@@ -12,7 +12,7 @@ const SCRIPT: &str = include_str!("numbering.py");
 const PACKAGES: [&str; 2] = ["phonenumbers==9.0.33", "regex"];
 
 /// The file of examples that test the loader's parser of phone numbers.
-const SPELLINGS: &str = "crates/ingest/src/subscriber_id/spellings.csv";
+const SPELLINGS: &str = "crates/ingest/src/record/subscriber_id/spellings.csv";
 
 /// Writes the pack's members, and the examples for the tests.
 pub(super) fn write(root: &Path, pack: &Path, scratch: &Path) -> Result<(), Failure> {

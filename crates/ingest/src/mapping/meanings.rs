@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use error::{Code, Error, Result};
 
 use super::Piece;
-use crate::letters::is_same_word;
-use crate::schema::Class;
+use crate::record::characters::is_same_word;
+use crate::record::schema::Class;
 
 /// Refuses a mapping that reads one column as two things that exclude each other.
 ///

@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 use std::sync::Arc;
 
-use crate::letters::bare;
+use crate::record::characters::bare;
 use error::Code;
 use error::{Error, Result};
 

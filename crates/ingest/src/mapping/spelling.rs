@@ -9,8 +9,8 @@ use serde::{Deserialize, Deserializer};
 
 use super::month_names::MonthNames;
 use super::time_format::{self, TimeFormat};
-use crate::letters::is_same_word;
-use crate::schema::{Class, Column, Kind};
+use crate::record::characters::is_same_word;
+use crate::record::schema::{Class, Column, Kind};
 
 /// The key of `[values]` for words that mean no value.
 const ABSENT: &str = "absent";

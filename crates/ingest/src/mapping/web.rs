@@ -8,8 +8,8 @@ use publication::LogLack;
 use serde::Deserialize;
 
 use super::{Mapping, wrong};
-use crate::letters::as_heading;
-use crate::reason::Reason;
+use crate::record::characters::as_heading;
+use crate::record::rejection::Reason;
 
 /// A public list of sites stored next to the mapping.
 #[derive(Clone, Debug, Deserialize)]

@@ -14,7 +14,7 @@
 
 use std::ops::Range;
 
-use crate::call::{Call, Party, Role};
+use crate::web::call::{Call, Party, Role};
 
 /// Five seconds without a call end a burst.
 const QUIET_MS: u32 = 5_000;

@@ -10,7 +10,7 @@ use arrow::datatypes::DataType;
 use error::{Code, Error, Result};
 use publication::Period;
 
-use crate::calendar::{Calendar, DaySet};
+use crate::record::calendar::{Calendar, DaySet};
 use vault::batch::Batch;
 use vault::cipher::SUFFIX;
 use vault::compact::renamed;

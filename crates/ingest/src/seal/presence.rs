@@ -13,10 +13,10 @@ use serde::{Deserialize, Serialize};
 use super::SealedRows;
 use super::day::DayTable;
 use super::stay::{StayGround, StaySealer};
-use crate::calendar::Calendar;
-use crate::cells::{COARSE, Deployment};
-use crate::cleaning::sift;
-use crate::key::{Key, Row, person_of};
+use crate::places::cells::{COARSE, Deployment};
+use crate::record::calendar::Calendar;
+use crate::record::sort_key::{Key, Row, person_of};
+use crate::seal::cleaning::sift;
 use error::Result;
 use vault::table::column;
 

@@ -6,8 +6,8 @@
 use reference::{VISIT_GAP_SECONDS, VISIT_TAIL_SECONDS};
 use serde::{Deserialize, Serialize};
 
-use crate::calendar::Calendar;
-use crate::key::Key;
+use crate::record::calendar::Calendar;
+use crate::record::sort_key::Key;
 
 /// One visit as stored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -17,7 +17,7 @@ use serde::{Deserialize, Serialize};
 use super::day::DayTable;
 use super::segment::{Segmenter, Sighting};
 use super::spells;
-use crate::cells::COARSE;
+use crate::places::cells::COARSE;
 use error::Result;
 use vault::stay::{ABROAD, LocalDay, StayRow};
 

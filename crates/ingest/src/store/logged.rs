@@ -7,8 +7,8 @@ use std::sync::{Arc, OnceLock};
 use error::Result;
 use serde::Deserialize;
 
-use crate::name_dates::dates;
 use crate::store::Object;
+use crate::store::name_dates::dates;
 
 /// The values of partition columns that are not null.
 pub type Partition = BTreeMap<String, String>;

@@ -1,0 +1,126 @@
+//! New versions of the lists of sites and hosts.
+//!
+//! A version takes this program's lists and rule, the web mapping's own list if it has one, and all that the operator
+//! added. Guarantee: it begins after the newest month with data, so no stored visit and no plan changes. Only
+//! a site that it marks as sensitive leaves all months at once, through the list of exclusions.
+
+use std::path::Path;
+
+use error::{Code, Error, Result};
+use publication::Period;
+use reference::{SiteList, roles};
+use vault::Vault;
+use vault::batch::{Batch, sweep};
+use vault::instance::Instance;
+use vault::keys::random_name;
+use vault::lock::{VaultLock, WhileRead};
+use vault::manifest::ListVersion;
+
+use crate::mapping;
+use crate::record::schema::Class;
+use crate::web::site_list::{self, Additions, freeze};
+use crate::web::site_lookup::Hosts;
+
+/// Makes a new version, with the sites and hosts of the file `added`. Returns whether it differs from the newest one.
+///
+/// # Errors
+/// `I34` when a list cannot be used; `I44` when web mappings name different lists; `I43` while a load runs.
+pub fn update(instance: &Instance, added: Option<&Path>) -> Result<bool> {
+    let _lock = VaultLock::take(instance)?;
+    let (vault, exclusions) = crate::removal::exclusions::open(instance)?;
+    let mut versions = vault.list_versions();
+    let mut additions = Additions::of(&vault, versions.last())?;
+    let (marked_before, newest) =
+        (&vault.manifest().exclusions.sites, vault.site_list(versions.last())?);
+    let on_newest = vault.marked_on(&newest);
+    // A restore brings back the marks of a lost version, and not that version.
+    let restored = marked_before - &on_newest;
+    if !restored.is_empty() {
+        additions.mark(&restored, &wanted_list(instance, &additions)?);
+    }
+    if let Some(path) = added {
+        additions.read(path, &wanted_list(instance, &additions)?)?;
+    }
+    let list = wanted_list(instance, &additions)?;
+    let on_list = vault.marked_on(&list);
+    let mut marked = marked_before | &(&on_list - &on_newest);
+    marked.retain(|domain| on_list.contains(domain) || list.index_of(domain).is_none());
+    let batch = Batch::begin(&instance.vault_dir(), &random_name()?)?;
+    let version = ListVersion {
+        from: first_free_month(&vault)?,
+        sites: freeze(&list.to_csv(), "sites-{}.csv", &batch)?,
+        roles: Some(freeze(roles::BUILT_IN, "roles-{}.csv", &batch)?),
+        additions: additions
+            .to_json()?
+            .map(|text| freeze(&text, "additions-{}.json", &batch))
+            .transpose()?,
+    };
+    let is_same = |newest: &ListVersion| {
+        newest.sites.hash == version.sites.hash
+            && newest.roles == version.roles
+            && newest.additions == version.additions
+    };
+    if versions.last().is_some_and(is_same) && marked == *marked_before {
+        return Ok(false);
+    }
+    if versions.is_empty() && version.from.is_some() {
+        // Months without web records have plans too, and these name the built-in list.
+        let sites = freeze(&vault.site_list(None)?.to_csv(), "sites-{}.csv", &batch)?;
+        versions.push(ListVersion {
+            from: None,
+            sites,
+            roles: version.roles.clone(),
+            additions: None,
+        });
+    }
+    // A version that has not begun yet is replaced.
+    versions.retain(|earlier| earlier.from < version.from);
+    let mut manifest = vault.manifest().clone();
+    manifest.sites = Some(version.sites.clone());
+    versions.push(version);
+    manifest.web.versions = versions;
+    manifest.web.built_in_sites = Some(SiteList::built_in().sites.len());
+    manifest.web.mark_sites_for(&instance.config.country());
+    manifest.exclusions.sites = marked;
+    exclusions.commit(instance, &vault, batch, &mut manifest)?;
+    sweep(instance, &manifest, WhileRead::Leave)?;
+    Ok(true)
+}
+
+/// The month after the newest that ever had data; none for an empty vault.
+fn first_free_month(vault: &Vault) -> Result<Option<String>> {
+    let manifest = vault.manifest();
+    let Some(newest) = manifest.periods.keys().chain(manifest.web.logs.keys()).max() else {
+        return Ok(None);
+    };
+    let next = newest.parse::<Period>()?.first_day().saturating_add(jiff::Span::new().months(1));
+    Ok(Some(Period::of(next).to_string()))
+}
+
+/// The list that the web mappings ask for. One with a list of its own overrules those without, which may be unused.
+fn wanted_list(instance: &Instance, additions: &Additions) -> Result<SiteList> {
+    let mut mappings = mapping::load(&instance.mapping_dir(), &instance.zone())?;
+    let has_own_list = mappings.iter().any(|mapping| mapping.sites.is_some());
+    mappings
+        .retain(|mapping| mapping.class == Class::Web && mapping.sites.is_some() == has_own_list);
+    let built_in = SiteList::built_in_for(&instance.config.country());
+    let mut wanted: Option<SiteList> = None;
+    for mapping in mappings {
+        let list = site_list::of(&mapping, &built_in, additions)?;
+        // An alias that the new list contradicts would stop the next load.
+        Hosts::default().with_files(&mapping, &list, &list, &mut Vec::new())?;
+        if wanted.is_some_and(|other| !other.is_same_as(&list)) {
+            return Err(Error::input(Code::I44, "two web mappings have different sites or brands")
+                .at(mapping.path.display())
+                .remedy(
+                    "give all web mappings the same [sites] and brands; the list is unchanged",
+                ));
+        }
+        wanted = Some(list);
+    }
+    wanted.ok_or_else(|| {
+        Error::input(Code::I21, "there is no mapping of class \"web\"")
+            .at(instance.mapping_dir().display())
+            .remedy("write one first: docs/mapping.md")
+    })
+}

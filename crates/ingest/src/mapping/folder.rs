@@ -1,0 +1,24 @@
+//! The mappings of a data folder.
+
+use std::sync::Arc;
+
+use error::Result;
+use vault::instance::Instance;
+
+use super::{Mapping, load};
+
+/// Reads and checks the mappings of an instance, and returns their names.
+///
+/// # Errors
+/// `I21` when there is none, `I30` when one is invalid, a fault when a file cannot be read.
+pub fn check_mappings(instance: &Instance) -> Result<Vec<String>> {
+    Ok(mappings(instance)?.iter().map(|it| it.name.clone()).collect())
+}
+
+/// The engineer's mappings of source files, by name.
+///
+/// # Errors
+/// `I21` when there is none, `I30` when one is invalid, a fault when a file cannot be read.
+pub fn mappings(instance: &Instance) -> Result<Vec<Arc<Mapping>>> {
+    load(&instance.mapping_dir(), &instance.zone())
+}

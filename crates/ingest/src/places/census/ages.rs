@@ -1,0 +1,189 @@
+//! Ranges of age as censuses write them, and the adults that a zone's figures amount to in our bands.
+//!
+//! Narrow ranges count first. A wider one adds only what it has beyond them, so a total adds nothing to its parts.
+//! Within a range, people are spread over the years as in the pyramid of Great Britain.
+
+use std::fmt;
+use std::sync::LazyLock;
+
+use reference::{AgeBand, Gender, Pyramid};
+
+use super::Figure;
+use super::words::{has_any, words};
+use crate::record::characters::in_plain_letters;
+
+const ADULT: u8 = 18;
+const OLDEST: u8 = 120;
+
+/// Words for all ages, or all genders.
+pub(super) const TOTALS: [&str; 9] =
+    ["all", "total", "persons", "people", "population", "both", "todas", "insgesamt", "ensemble"];
+/// Words for an age or a gender that was not stated.
+pub(super) const UNSTATED: [&str; 11] = [
+    "unk",
+    "unknown",
+    "known",
+    "stated",
+    "unstated",
+    "specified",
+    "unspecified",
+    "apply",
+    "consta",
+    "unbekannt",
+    "inconnu",
+];
+
+/// Words that leave a range open above, and below.
+pub(super) const ABOVE: [&str; 13] =
+    ["above", "mehr", "älter", "+", ">", "over", "up", "plus", "older", "more", "ge", "más", "mas"];
+pub(super) const BELOW: [&str; 9] =
+    ["below", "unter", "moins", "<", "under", "less", "younger", "lt", "menos"];
+
+/// The first and the last year of age.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Ages(u8, u8);
+
+/// People of each year of age in Great Britain; from 75 on, a tenth fewer each year.
+static USUAL: LazyLock<Vec<f64>> = LazyLock::new(|| {
+    let of = |year: u8| {
+        let children = if year < 16 { "0-15" } else { "16-17" };
+        let band = AgeBand::from_age(year.into()).map_or(children, |it| it.label());
+        let people: u64 = Gender::ALL.iter().map(|it| Pyramid::built_in().people(*it, band)).sum();
+        let share = match Ages::of(band) {
+            Some(Ages(first, OLDEST)) => 0.1 * 0.9_f64.powi((year - first).into()),
+            own => own.map_or(0.0, |it| f64::from(it.1 - it.0 + 1).recip()),
+        };
+        share * u32::try_from(people).map_or(0.0, f64::from)
+    };
+    (0..=OLDEST).map(of).collect()
+});
+
+impl Ages {
+    pub const ALL: Self = Self(0, OLDEST);
+    pub const ADULTS: Self = Self(ADULT, OLDEST);
+    /// People whose age was not stated; it holds no year.
+    pub const UNKNOWN: Self = Self(OLDEST + 1, OLDEST);
+
+    /// The range of a label: `16-24`, `Aged 4 years and under`, `90+`, `Y_GE85`, `All ages`.
+    pub fn of(label: &str) -> Option<Self> {
+        // Another sign may change what the numbers mean.
+        let is_known = |it: char| it.is_alphanumeric() || " -+<>≥_.,:;()[]/*†".contains(it);
+        Self::of_words(&words(label)).filter(|_| in_plain_letters(label).chars().all(is_known))
+    }
+
+    pub fn of_words(words: &[String]) -> Option<Self> {
+        let at = |any: &[&str]| words.iter().position(|it| any.contains(&it.as_str()));
+        let numbers =
+            words.iter().enumerate().filter_map(|it| Some((it.0, it.1.parse::<u64>().ok()?)));
+        let years = numbers.map(|it| Some((it.0, u8::try_from(it.1).ok()?.min(OLDEST))));
+        let own = match years.collect::<Option<Vec<_>>>()?[..] {
+            [] if has_any(words, &UNSTATED) => return Some(Self::UNKNOWN),
+            // Eurostat's `Y_OPEN` follows the last single year that a country reports.
+            [] if words == ["y", "open"] => Self(100, OLDEST),
+            [] => at(&TOTALS).map(|_| Self::ALL)?,
+            [(position, year)] => match at(&BELOW) {
+                Some(word) if word < position => Self(0, year.checked_sub(1)?),
+                Some(_) => Self(0, year),
+                None if at(&ABOVE).is_some() => Self(year, OLDEST),
+                None => Self(year, year),
+            },
+            // `18 to under 25`.
+            [(_, first), (_, last)] => Self(first, last.checked_sub(at(&BELOW).is_some().into())?),
+            _ => return None,
+        };
+        (own.0 <= own.1).then_some(own)
+    }
+
+    pub const fn has_adults(self) -> bool {
+        self.1 >= ADULT
+    }
+
+    pub const fn contains(self, year: u8) -> bool {
+        self.0 <= year && year <= self.1
+    }
+
+    fn years(self) -> std::ops::RangeInclusive<usize> {
+        self.0.into()..=self.1.into()
+    }
+}
+
+impl fmt::Display for Ages {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match *self {
+            Self::UNKNOWN => write!(out, "unknown ages"),
+            Self(first, OLDEST) => write!(out, "ages {first}+"),
+            Self(first, last) => write!(out, "ages {first}-{last}"),
+        }
+    }
+}
+
+/// A gender and an age band, where the census tells them.
+type Group = (Option<Gender>, Option<AgeBand>);
+
+/// The adults of the figures of one place and year, which are sorted by gender.
+pub(super) fn adults(figures: &[Figure]) -> Vec<(Group, f64)> {
+    let of = |gender| figures.iter().filter(move |it| it.key.gender == gender);
+    let [all, women, men] = [None, Some(Gender::F), Some(Gender::M)].map(|it| of(it).count());
+    // The figures of all genders count only where they say more than those of each.
+    let genders = if all > women.min(men) { vec![None] } else { Gender::ALL.map(Some).to_vec() };
+    let own = |gender| in_bands(of(gender)).into_iter().map(move |it| ((gender, it.0), it.1));
+    genders.into_iter().flat_map(own).collect()
+}
+
+/// People by year of age.
+pub(super) struct ByYear {
+    /// `None` for a year that no figure has.
+    years: Vec<Option<f64>>,
+    of_unknown_age: f64,
+}
+
+impl ByYear {
+    /// Those of some figures of one place and gender.
+    pub fn of<'all>(figures: impl Iterator<Item = &'all Figure>) -> Self {
+        let (unknown, mut figures): (Vec<&Figure>, Vec<_>) =
+            figures.partition(|it| it.key.ages == Ages::UNKNOWN);
+        let of_unknown_age: f64 = unknown.iter().map(|it| it.people).sum();
+        figures.sort_by_key(|it| it.key.ages.1 - it.key.ages.0);
+        let mut years = vec![None::<f64>; USUAL.len()];
+        for Figure { key, people, .. } in figures {
+            let people = if key.ages == Ages::ALL { people - of_unknown_age } else { *people };
+            let known: f64 = key.ages.years().filter_map(|it| years[it]).sum();
+            let open: Vec<usize> = key.ages.years().filter(|it| years[*it].is_none()).collect();
+            let usual: f64 = open.iter().map(|it| USUAL[*it]).sum();
+            for year in open {
+                years[year] = Some((people - known).max(0.0) * USUAL[year] / usual);
+            }
+        }
+        Self { years, of_unknown_age }
+    }
+
+    pub fn people(&self) -> f64 {
+        self.years.iter().flatten().sum::<f64>() + self.of_unknown_age
+    }
+
+    /// The share of Great Britain's people who are of its years.
+    pub fn usual_share(&self) -> f64 {
+        let own =
+            self.years.iter().zip(USUAL.iter()).filter_map(|(year, usual)| year.map(|_| usual));
+        own.sum::<f64>() / USUAL.iter().sum::<f64>()
+    }
+
+    /// Whether it has every age, but perhaps the very oldest.
+    pub fn is_whole(&self) -> bool {
+        self.years.iter().take(100).all(Option::is_some)
+    }
+}
+
+/// The adults of each year with their band. People of unknown age are taken to be as old as the others.
+fn in_bands<'all>(
+    figures: impl Iterator<Item = &'all Figure> + Clone,
+) -> Vec<(Option<AgeBand>, f64)> {
+    // Ranges that all adults are in say nothing of their ages.
+    let mut ranges = figures.clone().map(|it| it.key.ages).filter(|it| *it != Ages::UNKNOWN);
+    let has_bands = ranges.any(|it| it.has_adults() && (it.0 > ADULT || it.1 < OLDEST));
+    let all = ByYear::of(figures);
+    let raised = 1.0 + all.of_unknown_age / (all.people() - all.of_unknown_age).max(1.0);
+    let adults =
+        (0..).zip(all.years).filter_map(|(year, people)| Some((AgeBand::from_age(year)?, people?)));
+    adults.map(|(band, people)| (has_bands.then_some(band), raised * people)).collect()
+}

@@ -1,0 +1,391 @@
+//! Reads a census that its mapping does not describe, by its header: as the ONS and Nomis publish theirs.
+//!
+//! A long file has one column of counts, and columns of sex, age and year. A wide file has a column of counts for each
+//! sex, age or year, named after it. Zones are in the column that has most codes of the geography.
+
+use std::collections::BTreeMap;
+
+use arrow::array::StringArray;
+use error::{Code, Error, Result};
+use reference::{Gender, Geography, Level, Margin};
+
+use super::ages::{Ages, UNSTATED};
+use super::heading::{COUNTS, Count, Unit, gender_of, names_lost_ages, year_in};
+use super::level::{kind_of, level_named, names_total};
+use super::table::{Table, tables};
+use super::totals::per_cents;
+use super::words::{has_any, words};
+use super::{Census, Figure, Key};
+use crate::places::zone_codes::ZoneCodes;
+use crate::readers::rows::{each_as_texts, text_of};
+use crate::readers::tally::Tally;
+use crate::record::characters::in_plain_letters;
+use crate::record::coordinates::Locator;
+use crate::record::rejection::Reason;
+use crate::sources::discovery::SourceFile;
+
+/// 30 lines of notes may follow a table.
+const NOTES_MOST: usize = 30;
+
+/// Where the zone of a row is.
+enum Zone {
+    Code(usize),
+    /// Latitude and longitude of a small area, which counts in the district around them.
+    Point([usize; 2]),
+}
+
+/// What the columns of a file are.
+struct Layout {
+    zone: Zone,
+    /// Codes of areas that lie within zones.
+    part: Option<usize>,
+    year: Option<usize>,
+    gender: Option<usize>,
+    age: Option<usize>,
+    /// In files of Nomis, whether a row is a count or a percentage.
+    measure: Option<usize>,
+    /// In those of Eurostat and other users of SDMX, the unit of a row, and the power of ten that it is multiplied by.
+    unit: Option<usize>,
+    power: Option<usize>,
+    /// What stands before a fraction, if that is certain.
+    decimal: Option<char>,
+    counts: Vec<Count>,
+    /// Whom a count without ages is of.
+    everybody: Ages,
+}
+
+impl Census {
+    /// Takes the rows of a file by its header; those that cannot be read are counted at once.
+    ///
+    /// # Errors
+    /// `I32` when it has no zones or no counts, `I24` when it is damaged, and as [`Self::take`].
+    pub fn take_by_header(&mut self, file: &SourceFile, land: &Geography) -> Result<Tally> {
+        let mut tally = Tally::default();
+        if let Some(name) = file.mapping.constants.get("level") {
+            self.level = Some(level_named(name, land)?);
+        }
+        for table in tables(file)? {
+            self.take_table(&table, land, &mut tally).map_err(|it| it.at(file.path.display()))?;
+            self.notes.extend(
+                table
+                    .file
+                    .mapping
+                    .sheet
+                    .as_ref()
+                    .map(|it| format!("the census is read from the sheet `{it}`")),
+            );
+        }
+        Ok(tally)
+    }
+
+    fn take_table(&mut self, table: &Table, land: &Geography, tally: &mut Tally) -> Result<()> {
+        let (mut layout, mut locator) = (None, None);
+        // Lines without figures are notes if no figure follows them.
+        let mut unread = Vec::new();
+        each_as_texts(&table.file, |names, columns, rows| {
+            let layout = match &mut layout {
+                Some(layout) => layout,
+                none => none.insert(Layout::of(table, names, columns, land, &self.forms)?),
+            };
+            for (row, number, refusal) in rows {
+                let number = table.rows_before + number;
+                let text = |at: usize| text_of(&columns[at], *row).map_or("", str::trim);
+                if layout.counts.iter().all(|it| text(it.at).is_empty()) {
+                    let names_zone =
+                        matches!(layout.zone, Zone::Code(at) if land.find(text(at)).is_some());
+                    if !names_zone {
+                        unread.push((number, refusal.unwrap_or(Reason::EmptyRow)));
+                        continue;
+                    }
+                }
+                for (number, reason) in unread.drain(..) {
+                    tally.add::<()>(number, Err(reason));
+                }
+                let zone = match layout.zone {
+                    Zone::Code(at) => Ok(text(at)),
+                    Zone::Point(point) => {
+                        self.level = Some(Level::District);
+                        let [lat, lon] =
+                            point.map(|it| text(it).replace(',', ".").parse::<f64>().ok());
+                        let locator = locator.get_or_insert_with(|| Locator::new(land));
+                        locator
+                            .district_within(lat.zip(lon), Margin::HOME)
+                            .map_err(|it| {
+                                if it == Reason::OutsideGeography && !land.is_built_in() {
+                                    Reason::Elsewhere
+                                } else {
+                                    it
+                                }
+                            })
+                            .map(|it| land.districts[usize::from(it)].code.as_str())
+                    }
+                };
+                // Small areas without codes differ by their points.
+                let part = match (layout.part, &layout.zone) {
+                    (Some(at), _) => text(at).to_owned(),
+                    (None, Zone::Point([lat, lon])) => format!("{} {}", text(*lat), text(*lon)),
+                    (None, Zone::Code(_)) => String::new(),
+                };
+                let figures = refusal.map_or(zone, Err).and_then(|zone| {
+                    let codes = self.place([zone, part.as_str()], land);
+                    layout.figures(codes, self.file, &text)
+                });
+                self.add(number, figures, tally)?;
+            }
+            Ok(())
+        })?;
+        let lines = unread.iter().filter(|(_, reason)| *reason != Reason::EmptyRow).count();
+        let are_notes = (1..=NOTES_MOST).contains(&lines);
+        self.notes.extend(are_notes.then(|| format!("the last {lines} lines of the census do not have its columns, and are taken for notes")));
+        for (number, reason) in unread {
+            tally.add::<()>(number, Err(if are_notes { Reason::EmptyRow } else { reason }));
+        }
+        Ok(())
+    }
+}
+
+/// The columns of counts of a table, of which `columns` are the first rows.
+fn counts(table: &Table, names: &[String], columns: &[StringArray]) -> Result<Vec<Count>> {
+    let mut counts = Count::all(names);
+    for count in &mut counts {
+        count.gender = count.gender.or(table.gender);
+        if table.is_in_thousands && count.unit == Unit::People {
+            count.unit = Unit::Thousands;
+        }
+    }
+    if counts.iter().any(|it| it.unit == Unit::PerCent && base_of(it, &counts).is_none()) {
+        return Err(per_cents());
+    }
+    let is_wide = counts.iter().any(|it| it.ages.is_some() || it.gender.is_some());
+    let is_lost = |at: &usize| {
+        counts.iter().all(|it| it.at != *at)
+            && names_lost_ages(&names[*at], &counts)
+            && columns[*at].iter().flatten().any(|it| number(it, None).is_some())
+    };
+    match (0..names.len()).filter(|_| is_wide).find(is_lost) {
+        None => Ok(counts),
+        Some(at) => Err(Error::input(Code::I32, format!("the column `{:.80}` has ages that no other has, but its name is not understood", names[at]))
+            .allowed("names such as `Aged 16 to 24` and `f_65+`, with any note in brackets")
+            .remedy("rename it if it counts residents, and else remove it; nothing of this batch was loaded")),
+    }
+}
+
+/// The total that a column of percentages is of: that of its gender, or else that of everybody.
+fn base_of<'all>(part: &Count, counts: &'all [Count]) -> Option<&'all Count> {
+    let totals = counts.iter().filter(|it| {
+        it.unit != Unit::PerCent && !it.is_by_age() && (part.year.is_none() || it.year == part.year)
+    });
+    totals
+        .filter(|it| it.gender.is_none() || it.gender == part.gender)
+        .max_by_key(|it| (it.gender, it.year))
+}
+
+/// The codes in a column.
+#[derive(Default)]
+struct Codes {
+    /// How many different ones the geography has; none unless most rows have such a code, or one like it.
+    known: usize,
+    /// How many different British ones it lacks; none unless most rows have one.
+    others: usize,
+}
+
+/// The codes in some columns of a whole file: the first rows of a national census may all lie elsewhere.
+fn codes_in(
+    file: &SourceFile,
+    columns: impl Iterator<Item = usize>,
+    land: &Geography,
+    forms: &ZoneCodes,
+) -> Result<BTreeMap<usize, Codes>> {
+    let mut all: BTreeMap<usize, BTreeMap<String, usize>> =
+        columns.map(|at| (at, BTreeMap::new())).collect();
+    each_as_texts(&SourceFile { only: None, ..file.clone() }, |_, columns, _| {
+        for (at, rows) in &mut all {
+            // A note has no second field.
+            let is_row =
+                |row: &usize| columns.iter().filter_map(|it| text_of(it, *row)).nth(1).is_some();
+            for (_, field) in columns[*at].iter().enumerate().filter(|(row, _)| is_row(row)) {
+                *rows.entry(field.unwrap_or_default().to_owned()).or_default() += 1;
+            }
+        }
+        Ok(())
+    })?;
+    let judge = |fields: BTreeMap<String, usize>| {
+        let (mut found, mut rows_alike, mut rows_of_others) = (Codes::default(), 0, 0);
+        for (field, rows) in &fields {
+            let code = forms.code_in(field, land);
+            let is_known = land.find(&code).is_some();
+            let is_other = !is_known && kind_of(&code).is_some();
+            found.known += usize::from(is_known);
+            found.others += usize::from(is_other);
+            rows_alike +=
+                rows * usize::from(is_known || forms.resembles(&code) || names_total(&code));
+            rows_of_others += rows * usize::from(is_other);
+        }
+        let most = |rows: usize| usize::from(2 * rows > fields.values().sum());
+        Codes { known: found.known * most(rows_alike), others: found.others * most(rows_of_others) }
+    };
+    Ok(all.into_iter().map(|(at, fields)| (at, judge(fields))).collect())
+}
+
+impl Layout {
+    fn of(
+        table: &Table,
+        names: &[String],
+        columns: &[StringArray],
+        land: &Geography,
+        forms: &ZoneCodes,
+    ) -> Result<Self> {
+        let counts = counts(table, names, columns)?;
+        let names: Vec<Vec<String>> = names.iter().map(|it| words(it)).collect();
+        let called = |any: &[&str]| {
+            any.iter().find_map(|name| names.iter().position(|it| it.join(" ") == *name))
+        };
+        let only = called(&COUNTS);
+        let others = || (0..names.len()).filter(|at| counts.iter().all(|it| it.at != *at));
+        let has = |at: usize, any: &[&str]| has_any(&names[at], any);
+        // Labels come before the codes that stand for them.
+        let of = |any: &[&str]| {
+            let rank = |at: &usize| {
+                (
+                    !has(*at, &["name", "label"]),
+                    has(*at, &["code", "type", "typecode", "sortorder"]),
+                )
+            };
+            others().filter(|at| has(*at, any)).min_by_key(rank)
+        };
+        // Beside counts by age, a column such as `Mean age` is no label.
+        let is_by_age = counts.iter().any(Count::is_by_age);
+        let age = of(&["age", "ages"]).filter(|_| !is_by_age);
+        let gender = of(&["sex", "gender"]).filter(|_| counts.iter().all(|it| it.gender.is_none()));
+        let year = called(&["year", "date", "time", "time period", "date name", "calendar years"]);
+        let places = || {
+            others().filter(|at| !has(*at, &["age", "ages", "sex", "gender"]) && Some(*at) != year)
+        };
+        let codes = codes_in(&table.file, places(), land, forms)?;
+        let best = |count: fn(&Codes) -> usize| {
+            let found = codes.iter().rev().filter(|(_, own)| count(own) > 0);
+            found.max_by_key(|(_, own)| count(own)).map(|(at, _)| *at)
+        };
+        let point = called(&["lat", "latitude"]).zip(called(&["lon", "long", "longitude"]));
+        // Beside points, `zone` may name the small areas themselves.
+        let small = called(&["zone"])
+            .filter(|at| point.is_some() && codes.get(at).is_none_or(|it| it.known == 0));
+        let code = called(&["zone"]).filter(|_| small.is_none());
+        let code = code.or(best(|it| it.known)).or(called(&["geo"]));
+        let zone = code.map(Zone::Code).or(point.map(|it| Zone::Point(it.into())));
+        let remedy = "add a column of such codes, or `lat` and `lon` of each small area; or name the columns under \
+                      [columns] of the mapping (docs/mapping.md). Nothing of this batch was loaded";
+        let zone = zone.ok_or_else(|| {
+            Error::input(Code::I32, "no column of the census has codes of the geography's zones")
+                .allowed("sectors, districts, areas, local authorities or regions")
+                .remedy(remedy)
+        })?;
+        if counts.is_empty() {
+            return Err(Error::input(Code::I32, "no column of the census is named as one of people")
+                .allowed("people, Observation, OBS_VALUE, or names such as `Aged 16 to 24` and `f_18-24`")
+                .remedy("name the columns under [columns] of the mapping (docs/mapping.md); nothing of this batch was loaded"));
+        }
+        let part = best(|it| it.others);
+        let spelling = &table.file.mapping.spelling;
+        let is_of_adults = age.is_none() && called(&COUNTS[..2]).is_some();
+        Ok(Self {
+            zone,
+            part: called(&["part"]).or(small).or(part),
+            year,
+            gender,
+            age,
+            measure: called(&["measures name"]),
+            unit: called(&["unit", "units", "unit measure", "unit of measure"]),
+            power: called(&["unit mult"]),
+            decimal: spelling.says_marks.then_some(if spelling.thousands == Some('.') {
+                ','
+            } else {
+                spelling.decimal
+            }),
+            everybody: if is_of_adults || called(&["zone"]).is_some() && only.is_some() {
+                Ages::ADULTS
+            } else {
+                Ages::ALL
+            },
+            counts,
+        })
+    }
+
+    /// The figures of a row; none of a row of percentages.
+    fn figures<'row>(
+        &self,
+        [zone, part]: [usize; 2],
+        file: usize,
+        text: &dyn Fn(usize) -> &'row str,
+    ) -> Result<Vec<Figure>, Reason> {
+        let of = |column: Option<usize>| column.map(text).filter(|it| !it.is_empty());
+        let unit = of(self.unit).map(Unit::of).filter(|it| *it != Unit::People);
+        let power =
+            of(self.power).and_then(|it| it.parse::<u8>().ok()).filter(|it| (1..=6).contains(it));
+        if unit == Some(Unit::PerCent)
+            || of(self.measure).is_some_and(|it| !it.eq_ignore_ascii_case("value"))
+        {
+            return Err(Reason::Duplicate);
+        }
+        let gender = of(self.gender).map(words).map(|it| {
+            let unstated = has_any(&it, &UNSTATED).then_some(Some(Gender::X));
+            gender_of(&it).or(unstated).ok_or(Reason::UnreadableValue)
+        });
+        let gender = gender.transpose()?.flatten();
+        let ages = of(self.age).map(|it| Ages::of(it).ok_or(Reason::BadCount)).transpose()?;
+        let year = of(self.year).and_then(year_in);
+        let value = |count: &Count| {
+            let factor = match (power, unit.unwrap_or(count.unit)) {
+                (Some(power), _) => 10_f64.powi(power.into()),
+                (None, Unit::People) => return number(text(count.at), self.decimal),
+                (None, Unit::Thousands) => 1_000.0,
+                (None, Unit::PerCent) => 0.01,
+            };
+            Some(
+                factor
+                    * number(
+                        text(count.at).trim_end_matches(['%', ' ']),
+                        self.decimal.or(Some('.')),
+                    )?,
+            )
+        };
+        let figure = |count: &Count| {
+            let base =
+                (count.unit == Unit::PerCent).then(|| base_of(count, &self.counts)).flatten();
+            let people =
+                value(count).zip(base.map_or(Some(1.0), value)).map(|(own, base)| own * base);
+            // A column of all ages may stand beside a column that names the age.
+            let ages = ages.or(count.ages).unwrap_or(self.everybody);
+            let key = Key {
+                zone,
+                part,
+                year: count.year.or(base.and_then(|it| it.year)).or(year),
+                gender: count.gender.or(gender),
+                ages,
+            };
+            Ok(Figure { key, file, people: people.ok_or(Reason::BadCount)? })
+        };
+        self.counts.iter().map(figure).collect()
+    }
+}
+
+/// A number with or without marks between thousands; `decimal` is the mark before a fraction, if that is certain.
+fn number(text: &str, decimal: Option<char>) -> Option<f64> {
+    let mut text = in_plain_letters(text);
+    // Offices write a dash for nobody.
+    if text == "-" {
+        return Some(0.0);
+    }
+    if decimal == Some(',') {
+        text = text.replace('.', " ").replace(',', ".").into();
+    }
+    let (whole, fraction) = text.split_once('.').unwrap_or((&text, ""));
+    let mut groups = whole.split([',', ' ']);
+    let first = groups.next()?;
+    // `1.234` may be over a thousand people, or one.
+    let is_doubtful = decimal.is_none() && fraction.len() == 3 && whole.len() <= 3;
+    let is_plain =
+        groups.all(|it| it.len() == 3) && first.starts_with(|it: char| it.is_ascii_digit());
+    let own = text.replace([',', ' '], "").parse().ok();
+    own.filter(|it: &f64| is_plain && !is_doubtful && *it < 4e9)
+}

@@ -1,0 +1,84 @@
+//! Finds the code of a zone in a field, as offices and spreadsheets write it.
+
+use std::collections::{BTreeSet, HashMap};
+
+use reference::{Geography, Level};
+
+use crate::record::characters::as_name;
+
+/// The codes of a geography.
+pub struct ZoneCodes {
+    /// Each code that is a number with leading zeros, by that number without them; `None` where two have the same.
+    padded: HashMap<String, Option<String>>,
+    patterns: BTreeSet<String>,
+}
+
+impl ZoneCodes {
+    /// Those of some levels.
+    pub fn new(land: &Geography, levels: &[Level]) -> Self {
+        let (mut padded, mut patterns) = (HashMap::new(), BTreeSet::new());
+        for code in levels.iter().flat_map(|it| land.codes(*it)) {
+            patterns.insert(pattern(code));
+            if code.starts_with('0') && code.bytes().all(|it| it.is_ascii_digit()) {
+                let known = padded
+                    .entry(code.trim_start_matches('0').to_owned())
+                    .or_insert_with(|| Some(code.to_owned()));
+                known.take_if(|it| it != code);
+            }
+        }
+        Self { padded, patterns }
+    }
+
+    /// The code that a field means, or else its own text: `1001`, `01001.0`, `01001 Alegría` and `Alegría (01001)`
+    /// all mean `01001`.
+    pub fn code_in(&self, field: &str, land: &Geography) -> String {
+        let text = as_name(field);
+        let is_known = |code: &str| land.find(code).is_some();
+        if is_known(&text) {
+            return text;
+        }
+        let number = text.strip_suffix(".0").unwrap_or(&text);
+        if let Some(Some(code)) = self.padded.get(number) {
+            return code.clone();
+        }
+        if let Some(code) =
+            [number.to_uppercase(), number.to_lowercase()].into_iter().find(|it| is_known(it))
+        {
+            return code;
+        }
+        let parts = beside_name(&text);
+        let code = parts
+            .iter()
+            .find(|it| is_known(it))
+            .or_else(|| parts.iter().find(|it| self.resembles(it)));
+        code.map_or(text.as_str(), |it| it).to_owned()
+    }
+
+    /// Whether a code has digits and letters where one of the geography has, as that of another region would.
+    pub fn resembles(&self, code: &str) -> bool {
+        code.contains(|it: char| it.is_ascii_digit()) && self.patterns.contains(&pattern(code))
+    }
+}
+
+/// The parts of a text that may be a code before a name, the longest first, or a code after one.
+fn beside_name(text: &str) -> Vec<&str> {
+    let is_name = |it: &str| it.matches(char::is_alphabetic).count() > 2;
+    let cuts = text.rmatch_indices([' ', ':', '-', '_', ',']).map(|(at, _)| text.split_at(at));
+    let before = cuts.filter(|(_, name)| is_name(name)).map(|(code, _)| code);
+    // A number after a mere blank is a part of the name, as in `Ward 3`.
+    let after = ["(", "[", ":", " - "].into_iter().filter_map(|it| text.rsplit_once(it));
+    let after = after.filter(|(name, _)| is_name(name)).map(|(_, code)| code);
+    let parts = before.chain(after).map(|it| it.trim_matches([' ', '(', ')', '[', ']']));
+    parts.filter(|it| it.contains(|it: char| it.is_ascii_digit())).collect()
+}
+
+/// `a99` for `E01`. The index of a hexagon has digits and letters anywhere.
+fn pattern(code: &str) -> String {
+    let is_index = code.len() == 15 && code.bytes().all(|it| it.is_ascii_hexdigit());
+    let kind = |it: char| match it {
+        _ if is_index || it.is_ascii_digit() => '9',
+        _ if it.is_alphabetic() => 'a',
+        sign => sign,
+    };
+    code.chars().map(kind).collect()
+}

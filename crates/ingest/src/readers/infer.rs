@@ -1,0 +1,178 @@
+//! Proposes a mapping from the first rows of a file, with the evidence for each guess; the operator confirms.
+//!
+//! Names of columns are known in thirty languages, values are tried as every kind that the class allows, and what no
+//! guess covers is named. Guarantee: no proposal holds an id, and none is used until somebody puts it among the mappings.
+
+mod draft;
+pub mod headings;
+mod profile;
+mod words;
+mod written;
+
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use arrow::array::{Array, StringArray};
+use error::Code;
+use jiff::tz::TimeZone;
+
+use crate::mapping::Mapping;
+use crate::readers::rows::sample;
+use crate::sources::discovery::SourceFile;
+use crate::sources::file_format::Packing;
+use crate::store::{Object, Stores};
+use draft::{Common, Draft};
+use error::{Error, Result};
+use profile::Profile;
+use written::Written;
+
+/// 2,000 rows are sampled.
+const ROWS: usize = 2_000;
+
+/// 10 rows of sums and notes may follow a table.
+const FOOTER_MOST: usize = 10;
+
+/// A proposed mapping.
+#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize)]
+pub struct Proposal {
+    /// The files that it was made from, by name.
+    pub files: Vec<String>,
+    /// The class that they seem to belong to; none when nothing fits.
+    pub class: Option<&'static str>,
+    /// The mapping file, with a reason behind each guess.
+    pub text: String,
+    /// What must be filled in by hand before it can be used.
+    pub open: Vec<String>,
+}
+
+/// Proposes mappings for `paths`, one for files that are alike, for an operator whose days begin in `home`.
+///
+/// # Errors
+/// `I20` when a file is not there, `I24` when it cannot be read.
+pub fn infer(paths: &[PathBuf], home: &TimeZone) -> Result<Vec<Proposal>> {
+    let stores = Stores::new()?;
+    let mut drafts = Vec::<Draft>::new();
+    for path in paths {
+        let object = object(&stores, path)?;
+        let mut written = Written::of(&object, path)?;
+        let columns = read(path, &object, &mut written, home)?;
+        if let Some(known) = drafts.iter_mut().find(|it| it.is_like(path, &written, &columns)) {
+            known.paths.push(path.clone());
+        } else {
+            drafts.push(Draft::new(path, written, columns));
+        }
+    }
+    draft::doubts::agree_on_ids(&mut drafts);
+    let common = Common::of(&drafts);
+    Ok(drafts.iter().map(|it| it.propose(&common, home)).collect())
+}
+
+/// A table with a header and no mapping, in whichever way it is written; it can be read as long as `stores` lives.
+///
+/// # Errors
+/// As [`infer`].
+pub fn open(stores: &Stores, path: &Path) -> Result<SourceFile> {
+    let object = object(stores, path)?;
+    as_texts(path, &object, &Written::of(&object, path)?.with_names(), &TimeZone::UTC)
+}
+
+fn object(stores: &Stores, path: &Path) -> Result<Object> {
+    stores.open(path)?.file()?.ok_or_else(|| {
+        Error::input(Code::I20, "the path is not a file")
+            .at(path.display())
+            .allowed("individual files: FOLDER/*.csv")
+    })
+}
+
+fn as_texts(
+    path: &Path,
+    object: &Object,
+    written: &Written,
+    home: &TimeZone,
+) -> Result<SourceFile> {
+    // Which class it is does not matter yet: all columns are read as texts.
+    let text = format!(
+        "class = \"opt_out\"\nfiles = [\"*\"]\nlawful_basis = \"public_data\"\ndocument = \"-\"\n{}columns = {{ subscriber_id = \"-\" }}",
+        written.keys()
+    );
+    Ok(SourceFile {
+        path: path.to_owned(),
+        label: path.file_name().unwrap_or_default().to_string_lossy().into_owned(),
+        mapping: Arc::new(Mapping::parse(&text, path, home)?),
+        bytes: object.bytes,
+        packing: Packing::of(
+            &object
+                .range(0..object.bytes.min(4))
+                .map_err(|it| error::io_error("read", path, &it))?,
+        ),
+        memory: 256_000_000,
+        hash: String::new(),
+        modified: object.modified,
+        in_period_before: false,
+        is_of_other_month: false,
+        only: None,
+        rows_before: None,
+        deleted: None,
+        off_contract: Vec::new(),
+        has_end: true,
+        marks: Arc::default(),
+        sheet: Arc::default(),
+        part: None,
+        object: object.clone(),
+    })
+}
+
+/// The first rows of a file, column by column.
+fn read(
+    path: &Path,
+    object: &Object,
+    written: &mut Written,
+    home: &TimeZone,
+) -> Result<Vec<Profile>> {
+    let file = as_texts(path, object, written, home)?;
+    let columns = sample(&file, ROWS)?;
+    let rows = columns.first().map_or(0, |it| it.1.len());
+    let footer = if written.is_csv && rows < ROWS { footer(&columns, rows) } else { 0 };
+    if footer > 0 {
+        written.add_footer(footer);
+    }
+    // Rows without any value say nothing about a column.
+    let has_value = |row: usize| row < rows - footer && columns.iter().any(|it| it.1.is_valid(row));
+    let kept: Vec<usize> = (0..rows).filter(|it| has_value(*it)).collect();
+    let profile = |(name, values): (String, StringArray)| {
+        let own = kept.iter().map(|it| values.is_valid(*it).then(|| values.value(*it)));
+        Profile::new(name, &own.collect())
+    };
+    Ok(columns.into_iter().map(profile).collect())
+}
+
+/// How many rows at the end are not data, such as a sum or notes: they lack half of what all others have.
+///
+/// Rows without any value are left out by themselves, so that a later file may lack them.
+fn footer(columns: &[(String, StringArray)], rows: usize) -> usize {
+    let is_empty = |row: usize| columns.iter().all(|it| it.1.is_null(row));
+    let fits = |count: &usize| {
+        let first = rows - count;
+        let is_full =
+            |it: &&(String, StringArray)| (0..first).all(|row| it.1.is_valid(row) || is_empty(row));
+        let full: Vec<_> = columns.iter().filter(is_full).collect();
+        let lacks = |row: usize| {
+            let missing = full.iter().filter(|it| it.1.is_null(row)).count();
+            missing > 0 && 2 * missing >= full.len()
+        };
+        // After the first, which may be a sum, they have words and no more.
+        let is_note = |row: usize| {
+            let mut values =
+                columns.iter().filter(|it| it.1.is_valid(row)).map(|it| it.1.value(row));
+            values.all(|it| it.contains(' ') && it.contains(char::is_alphabetic))
+        };
+        let has_word = columns.iter().any(|it| it.1.value(first).contains(char::is_alphabetic));
+        (first..rows).all(lacks)
+            && (first + 1..rows).all(is_note)
+            && (*count == 1 || has_word || is_empty(first))
+    };
+    let is_blank = |count: &usize| (rows - count..rows).all(is_empty);
+    let most = rows.saturating_sub(2).min(FOOTER_MOST);
+    // One line of another width is empty here too, and is a footer.
+    (1..=most).rev().find(fits).filter(|it| *it == 1 || !is_blank(it)).unwrap_or(0)
+}

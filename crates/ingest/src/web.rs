@@ -1,0 +1,5 @@
+//! Public facts about websites, and how a host becomes a listed site.
+
+pub(crate) mod call;
+pub(crate) mod site_list;
+pub(crate) mod site_lookup;
