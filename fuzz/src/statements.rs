@@ -37,59 +37,67 @@ impl Levels {
 
 pub type Result<T> = std::result::Result<T, Error>;
 
-#[path = "../../crates/query/src/dialect.rs"]
-mod dialect;
-#[path = "../../crates/query/src/heading.rs"]
-mod heading;
-#[path = "../../crates/query/src/size.rs"]
-pub mod size;
-#[path = "../../crates/query/src/walk.rs"]
-mod walk;
+#[path = "../../crates/query/src/postgres"]
+mod postgres {
+    pub mod column_names;
+    pub mod dialect;
+    pub mod walk;
+}
 
-pub use heading::names;
-pub use walk::{walk, walk_mut};
+#[path = "../../crates/query/src/parse"]
+mod parse {
+    pub mod size_limits;
+    pub mod tokens;
 
-pub mod rule {
-    pub mod size {
-        pub fn too_much(_what: &str, _most: impl std::fmt::Display) -> crate::Error {
-            crate::Error
+    pub mod statement {
+        pub fn is_person(name: &str) -> bool {
+            name == "subscriber_id"
         }
     }
 }
 
-pub mod statement {
-    pub fn is_person(name: &str) -> bool {
-        name == "subscriber_id"
+#[path = "../../crates/query/src/split"]
+mod split {
+    pub mod around;
+    mod interval_bounds;
+}
+
+mod refusal {
+    pub mod rule {
+        pub mod size {
+            pub fn too_much(_what: &str, _most: impl std::fmt::Display) -> crate::Error {
+                crate::Error
+            }
+        }
     }
 }
 
-/// Names of the views of people, without the lists that their values come from.
-pub mod view {
-    pub struct Named<T: 'static> {
-        pub name: &'static str,
-        pub columns: T,
+mod schema {
+    /// Names of the views of people, without the lists that their values come from.
+    pub mod view {
+        pub struct Named<T: 'static> {
+            pub name: &'static str,
+            pub columns: T,
+        }
+
+        type Columns = &'static [Named<()>];
+
+        const fn named(name: &'static str) -> Named<()> {
+            Named { name, columns: () }
+        }
+
+        const ID: Named<()> = named("subscriber_id");
+        pub const ALL: [Named<Columns>; 3] = [
+            Named { name: "subscriber", columns: &[ID, named("gender"), named("age_band")] },
+            Named { name: "visit", columns: &[ID, named("site"), named("hour"), named("minutes")] },
+            Named { name: "presence", columns: &[ID, named("area"), named("hour")] },
+        ];
     }
-
-    type Columns = &'static [Named<()>];
-
-    const fn named(name: &'static str) -> Named<()> {
-        Named { name, columns: () }
-    }
-
-    const ID: Named<()> = named("subscriber_id");
-    pub const ALL: [Named<Columns>; 3] = [
-        Named { name: "subscriber", columns: &[ID, named("gender"), named("age_band")] },
-        Named { name: "visit", columns: &[ID, named("site"), named("hour"), named("minutes")] },
-        Named { name: "presence", columns: &[ID, named("area"), named("hour")] },
-    ];
 }
 
-#[path = "../../crates/query/src/split/around.rs"]
-mod around;
-#[path = "../../crates/query/src/split/edges.rs"]
-mod edges;
-#[path = "../../crates/query/src/split/text.rs"]
-mod text;
+use parse::size_limits;
+use postgres::dialect;
+use split::around;
 
 fuzz_target!(|data: &[u8]| {
     let Ok(sql) = std::str::from_utf8(data) else { return };
@@ -99,13 +107,13 @@ fuzz_target!(|data: &[u8]| {
         // What PostgreSQL is given is written of what was asked, and not many times as long.
         assert!(around.with(&answers).len() <= 1_000 + 40 * sql.len());
     }
-    if size::check_text(sql).is_err() {
+    if size_limits::check_text(sql).is_err() {
         return;
     }
     let dialect = dialect::Postgres::new();
     let parser = Parser::new(&dialect).with_recursion_limit(100).try_with_sql(sql);
     let Ok(statements) = parser.and_then(|mut it| it.parse_statements()) else { return };
-    if statements.iter().all(|it| size::check(it).is_ok()) && !dialect.is_exhausted() {
+    if statements.iter().all(|it| size_limits::check(it).is_ok()) && !dialect.is_exhausted() {
         // It is written down again for whoever plans it.
         drop(statements.iter().map(ToString::to_string).collect::<Vec<_>>());
     }

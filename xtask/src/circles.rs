@@ -1,4 +1,4 @@
-//! No source files import each other in a circle.
+//! No source files import each other in a circle, or against the order of their crate's stages.
 //!
 //! A module and its own submodules are one family, and a re-export stands for the file that defines its item.
 
@@ -130,4 +130,54 @@ fn no_files_import_each_other_in_a_circle() {
         wrong.extend(Some((source, circled(&files))).filter(|it| !it.1.is_empty()));
     }
     assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+/// The imports that lead from a stage to a later one.
+fn against_order(files: &BTreeMap<Module, Paths>, stages: &[&str]) -> BTreeSet<String> {
+    let rank = |module: &Module| {
+        stages.iter().position(|stage| module.first().is_some_and(|top| top == stage))
+    };
+    let mut wrong = BTreeSet::new();
+    for (from, paths) in files.iter().filter(|(from, _)| rank(from).is_some()) {
+        for to in paths.iter().filter_map(|(path, _)| home(files, from, path)) {
+            // The root offers the last stage's items, so a path through it leads forward too.
+            let is_through_root = to.is_empty();
+            if is_through_root || rank(&to) > rank(from) {
+                wrong.insert(format!("{} imports crate::{}", from.join("/"), to.join("::")));
+            }
+        }
+    }
+    wrong
+}
+
+#[test]
+fn an_import_of_a_later_stage_is_found() {
+    let sources = [("", ""), ("read", "use crate::seal::Day;"), ("seal", "use crate::read::Row;")];
+    let files = sources.map(|(name, text)| {
+        let mut found = Paths::new();
+        paths(text.parse().unwrap(), &[], false, &mut found);
+        (name.split_terminator('/').map(str::to_owned).collect(), found)
+    });
+    let wrong = against_order(&files.into(), &["read", "seal"]);
+    assert_eq!(wrong, ["read imports crate::seal".to_owned()].into());
+}
+
+#[test]
+fn stages_import_in_the_order_of_the_architecture() {
+    let architecture = std::fs::read_to_string(crate::root().join("ARCHITECTURE.md")).unwrap();
+    for (name, heading) in [("ingest", "### A record"), ("query", "### A statement")] {
+        let section = architecture.split(heading).nth(1).unwrap().split("\n#").next().unwrap();
+        let stages: Vec<&str> =
+            section.lines().filter_map(|row| row.strip_prefix("| `")?.split('`').next()).collect();
+        let mut files = BTreeMap::new();
+        read(&crate::root().join("crates").join(name).join("src"), &[], &mut files);
+        let folders: BTreeSet<&str> =
+            files.keys().filter_map(|module| Some(module.first()?.as_str())).collect();
+        assert_eq!(folders, stages.iter().copied().chain(["interface"]).collect(), "{name}");
+        // `query` names the crate of errors through its root.
+        for paths in files.values_mut() {
+            paths.retain(|(path, _)| path.get(1).is_none_or(|second| second != "error"));
+        }
+        assert_eq!(against_order(&files, &stages), BTreeSet::new(), "{name}");
+    }
 }

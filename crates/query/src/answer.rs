@@ -2,7 +2,13 @@
 //!
 //! Only published cells become rows. A cell below the quorum and an empty cell are both simply absent.
 
+pub(crate) mod free_part;
 mod month_sums;
+pub(crate) mod notices;
+pub(crate) mod question_cost;
+pub(crate) mod reuse;
+pub(crate) mod subtraction;
+pub(crate) mod suppression_notices;
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::sync::Arc;
@@ -16,14 +22,14 @@ use publication::dimension::Dimension;
 use publication::{ALL, Allowance, Estimate, Measure, Partition, Period, Row, Sheet, View, Word};
 
 use self::month_sums::MonthSums;
-use super::bins::{array, value};
-use super::facts::Facts;
 use super::price::{Reading, Readings};
-use super::question::{Asked, Output};
-use super::view;
+use crate::analyse::answer_layout::Key;
+use crate::analyse::calendar_facts::Facts;
+use crate::analyse::question::Answered;
+use crate::analyse::question::{Asked, Output};
 use crate::error::{Error, Result};
-use crate::layout::Key;
-use crate::question::Answered;
+use crate::schema::bins::{array, value};
+use crate::schema::view;
 
 /// The rows of an aggregate, as the answers of its questions come in.
 pub struct Rows {

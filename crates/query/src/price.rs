@@ -6,6 +6,10 @@
 //! (3) Each grouping set is a marginal of one family; sets for which joint complementary suppression is impossible are
 //! refused. Source: privacy model §8 (canonical), §9 (sets).
 
+pub(crate) mod explain;
+pub(crate) mod forecast;
+pub(crate) mod priced_question;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU32;
 use std::sync::Arc;
@@ -23,12 +27,12 @@ use vault::Snapshot;
 
 use reference::Geography;
 
-use super::asking::Asking;
-use super::bins::Filters;
-use super::question::Question;
-use super::rule::{cells, grouping};
-use super::view;
+use crate::analyse::question::Question;
+use crate::analyse::statement_inputs::Asking;
 use crate::error::{Error, Result};
+use crate::refusal::rule::{cells, grouping};
+use crate::schema::bins::Filters;
+use crate::schema::view;
 
 /// A question with its plan.
 #[derive(Clone, Debug)]

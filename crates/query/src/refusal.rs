@@ -2,6 +2,10 @@
 //!
 //! [`carry`] and [`uncarry`] pass a refusal through DataFusion unchanged.
 
+pub mod allowed_functions;
+pub(crate) mod remedy;
+pub mod rule;
+
 use datafusion::common::DataFusionError;
 use datafusion::sql::sqlparser::dialect::PostgreSqlDialect;
 use datafusion::sql::sqlparser::tokenizer::{Token, Tokenizer};

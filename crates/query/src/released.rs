@@ -45,13 +45,13 @@ pub use self::outlook::{Outlook, Prospect, outlook};
 use self::part::{Part, share_days};
 pub use self::table::{Table, Wanted};
 pub use self::twin::TwinTable;
-use super::fixed::Fixed;
-use super::places::Placed;
-use crate::described::{Described, RELEASED};
 use crate::error::Result;
-use crate::split::with_districts;
-use crate::tables::View;
-use crate::view;
+use crate::parse::district_alias::with_districts;
+use crate::schema::dim_area::Placed;
+use crate::schema::fixed_table::Fixed;
+use crate::schema::table_description::{Described, RELEASED};
+use crate::schema::table_providers::View;
+use crate::schema::view;
 
 /// The suffix of the table that also contains superseded releases.
 const WHOLE: &str = "_all";

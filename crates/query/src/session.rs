@@ -7,8 +7,10 @@
 //! 5. It computes the free part over the answers.
 
 mod accuracy;
+pub(crate) mod answer_text;
 mod format_3;
 mod markings;
+pub(crate) mod planner;
 mod quote;
 mod repeats;
 mod weighted;
@@ -30,25 +32,25 @@ use publication::scan::Cells;
 use publication::{Manifest, Period, Publication};
 use vault::Vault;
 
+use self::planner::{Decision, Planner};
 pub use self::quote::{Price, Quote, Remaining};
-use super::answer::Rows;
-use super::catalog::{Database, Free, FreeCatalog};
-use super::cube;
-use super::explain::{self, Menu};
-use super::fixed::Fixed;
-use super::functions::{self, Told};
-use super::hidden::{Beside, beside};
-use super::notices::{Caution, Notices, PUBLISHED_ALREADY};
-use super::paid::Paid;
-use super::planned::Planned;
-use super::planner::{Decision, Planner};
-use super::price::{Priced, Readings};
-use super::released::{Current, Slice};
-use super::snapshot_cache::{QueryContext, SnapshotCache};
-use super::statement::{Parsed, parse};
-use super::subtraction::{HIDDEN_PARTS, SubtractionGuard};
-use super::work::Work;
+use crate::answer::Rows;
+use crate::answer::free_part::Work;
+use crate::answer::notices::{Caution, Notices, PUBLISHED_ALREADY};
+use crate::answer::question_cost::Paid;
+use crate::answer::reuse;
+use crate::answer::subtraction::{HIDDEN_PARTS, SubtractionGuard};
+use crate::answer::suppression_notices::{Beside, beside};
 use crate::error::{Error, Result};
+use crate::parse::statement::{Parsed, parse};
+use crate::plan::catalog::{Database, Free, FreeCatalog};
+use crate::plan::functions::{self, Told};
+use crate::plan::snapshot_cache::{QueryContext, SnapshotCache};
+use crate::price::explain::{self, Menu};
+use crate::price::priced_question::Planned;
+use crate::price::{Priced, Readings};
+use crate::released::{Current, Slice};
+use crate::schema::fixed_table::Fixed;
 
 /// A query session: it decides and answers statements for one partner.
 pub struct QuerySession<'run> {
@@ -514,7 +516,7 @@ impl<'run> QuerySession<'run> {
         let current: Vec<_> =
             current.map(|(answer, folder)| (Arc::clone(answer), folder)).collect();
         let found =
-            cube::find(priced, &current, |(path, digest)| publish::read(&Machine, path, digest))?;
+            reuse::find(priced, &current, |(path, digest)| publish::read(&Machine, path, digest))?;
         Ok(found
             .filter(|(answer, readings)| !self.shows_withheld_site(&priced.plan, answer, readings)))
     }

@@ -12,10 +12,10 @@ use tempfile::TempDir;
 use vault::Snapshot;
 use vault::stay::Stays;
 
-use super::catalog::Database;
-use super::planner::Planner;
 use super::released::Released;
-use super::snapshot_cache::QueryContext;
+use crate::plan::catalog::Database;
+use crate::plan::snapshot_cache::QueryContext;
+use crate::session::planner::Planner;
 
 mod answered;
 mod cube;
@@ -35,7 +35,8 @@ fn planner<'run>(policy: &'run Policy, months: &[&str]) -> Planner<'run> {
     let context = Arc::new(QueryContext::of(policy, held.into_iter().map(snapshot).collect()));
     let released = Arc::new(Released::none());
     let catalog =
-        crate::snapshot_cache::CallerCatalog::new(Database::Protected, context, released).unwrap();
+        crate::plan::snapshot_cache::CallerCatalog::new(Database::Protected, context, released)
+            .unwrap();
     Planner::new(policy, Database::Protected, catalog, None).unwrap()
 }
 

@@ -1,14 +1,14 @@
 //! Adds up the rows that one group has in several months, after each month was guarded by itself.
 //!
 //! A week with 9,000 visits in November and 40,000 in December has 49,000. If November's are hidden, the week's are NULL
-//! and never 40,000. The ends of intervals are added too, since clipping errs alike in each month. Proof: ../parts.md.
+//! and never 40,000. The ends of intervals are added too, since clipping errs alike in each month. Proof: ../analyse/parts.md.
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
 use datafusion::common::ScalarValue;
 
 use super::{NULL, with_interval};
-use crate::question::Output;
+use crate::analyse::question::Output;
 
 /// What the rows of single months do not show.
 #[derive(Default)]

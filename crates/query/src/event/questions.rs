@@ -13,11 +13,11 @@ use serde_json::Value;
 
 use super::request::EventRequest;
 use super::weights::HomeWeights;
-use crate::catalog::Database;
-use crate::notices::{Caution, Notices};
-use crate::planner::Decision;
+use crate::answer::notices::{Caution, Notices};
+use crate::plan::catalog::Database;
+use crate::plan::snapshot_cache::SnapshotCache;
 use crate::session::QuerySession;
-use crate::snapshot_cache::SnapshotCache;
+use crate::session::planner::Decision;
 
 /// The published people of each group, by its label; a total has the empty label.
 pub type Groups = BTreeMap<String, Ratio>;

@@ -10,8 +10,8 @@ use publication::{Manifest, Metric, Metrics, Weighted};
 use super::columns;
 use super::part::Part;
 use super::table::{Table, TableFile};
-use crate::described::Described;
 use crate::error::Result;
+use crate::schema::table_description::Described;
 
 /// The current release of each month of a product, as far as a partner may see it.
 #[derive(Clone, Debug)]

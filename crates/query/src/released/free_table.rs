@@ -22,10 +22,10 @@ use super::cache::Tables;
 use super::columns::{NAME_SUFFIX, level_names};
 use super::combined;
 use super::part::Part;
-use crate::described::Described;
 use crate::error::{Error, Result};
-use crate::fixed::{Fixed, packed};
-use crate::places::Placed;
+use crate::schema::dim_area::Placed;
+use crate::schema::fixed_table::{Fixed, packed};
+use crate::schema::table_description::Described;
 
 /// 64 kB: what a pipe holds.
 const CSV_CHUNK: usize = 65_536;

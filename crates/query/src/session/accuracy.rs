@@ -18,15 +18,15 @@ use publication::{Manifest, Period, Publication, View};
 use vault::Vault;
 
 use super::QuerySession;
+use crate::analyse::question::Output;
 use crate::answer::float;
+use crate::answer::suppression_notices::beside;
 use crate::error::{Error, Result};
-use crate::forecast::{Forecast, PublicFigures, Sources, half_width, noise};
-use crate::hidden::beside;
-use crate::planned::Planned;
-use crate::planner::Decision;
+use crate::price::forecast::{Forecast, PublicFigures, Sources, half_width, noise};
+use crate::price::priced_question::Planned;
 use crate::price::{Reading, Readings};
-use crate::question::Output;
 use crate::released::NewestTable;
+use crate::session::planner::Decision;
 
 /// At a 128th of the usual price a month pays for a thousand counts, and nothing is gained by a lower one.
 const HALVINGS_MAX: u32 = 7;

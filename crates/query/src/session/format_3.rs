@@ -8,7 +8,7 @@ use publication::{Manifest, MarginalRecord, Publication};
 
 use super::QuerySession;
 use crate::error::Result;
-use crate::planned::Planned;
+use crate::price::priced_question::Planned;
 use crate::price::{Lifted, Readings};
 
 impl QuerySession<'_> {

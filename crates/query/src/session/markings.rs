@@ -14,8 +14,8 @@ use vault::markings::names_withheld_site;
 use super::QuerySession;
 use crate::answer::groups;
 use crate::error::{Error, Result};
-use crate::planned::Planned;
 use crate::price::Readings;
+use crate::price::priced_question::Planned;
 
 impl QuerySession<'_> {
     /// The list of a plan's month, if some of its sites are withheld.

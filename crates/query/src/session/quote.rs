@@ -9,9 +9,9 @@ use serde::Serialize;
 
 use super::QuerySession;
 use crate::error::Result;
-use crate::explain::Offer;
-use crate::planner::Decision;
-use crate::statement::Parsed;
+use crate::parse::statement::Parsed;
+use crate::price::explain::Offer;
+use crate::session::planner::Decision;
 
 /// What a statement would cost now.
 #[derive(Clone, Debug, Default, Serialize)]

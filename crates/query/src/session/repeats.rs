@@ -22,9 +22,9 @@ use vault::instance::{private_folder, write_new};
 use vault::keys::random_name;
 
 use super::QuerySession;
-use crate::cube::asks_the_same;
+use crate::answer::reuse::asks_the_same;
 use crate::error::{Error, Result};
-use crate::planned::Planned;
+use crate::price::priced_question::Planned;
 use crate::price::{Priced, Reading, Readings};
 
 /// Where a question got its figures.

@@ -9,7 +9,7 @@ use publication::{Period, View};
 
 use super::QuerySession;
 use crate::error::{Error, Result};
-use crate::planner::Decision;
+use crate::session::planner::Decision;
 
 impl QuerySession<'_> {
     /// What weighs the answers of each month of a statement; nothing unless the session asks for it.

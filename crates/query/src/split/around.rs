@@ -3,7 +3,7 @@
 //! (1) Each SELECT that reads people becomes a question of only its groups and aggregates, the last first, so that an
 //! inner one is answered before the outer one is read. (2) In the statement, that SELECT then reads the answer: each
 //! aggregate and each grouping column is a column of it, and HAVING becomes WHERE. (3) If intervals are wanted, the
-//! bounds follow the numbers, and the outer statement may refer to them (`edges.rs`). (4) A SELECT of another form
+//! bounds follow the numbers, and the outer statement may refer to them (`interval_bounds.rs`). (4) A SELECT of another form
 //! (every column) is a question as written, and so is a statement that cannot be split. Works on tokens, so that
 //! PostgreSQL reads exactly the characters that the client wrote.
 
@@ -17,10 +17,13 @@ use datafusion::sql::sqlparser::tokenizer::Token;
 
 use reference::Levels;
 
-use super::edges::{Given, counts_columns, handed_on, has_every_column, named, names_edges};
-use super::text::{MOST, SETS, Text, quoted, tokens};
-use crate::statement::is_person;
-use crate::{names, view};
+use crate::parse::statement::is_person;
+use crate::parse::tokens::{MOST, SETS, Text, quoted, tokens};
+use crate::postgres::column_names::names;
+use crate::schema::view;
+use crate::split::interval_bounds::{
+    Given, counts_columns, handed_on, has_every_column, named, names_edges,
+};
 
 /// A statement over the answers of questions.
 #[derive(Debug, PartialEq, Eq)]

@@ -6,8 +6,8 @@
 use datafusion::sql::sqlparser::tokenizer::Token;
 use reference::Levels;
 
-use super::text::{Text, pieces_of_any_size};
-use crate::catalog::may_be_table;
+use crate::parse::tokens::{Text, pieces_of_any_size};
+use crate::plan::catalog::may_be_table;
 
 /// 256 kB: the tokens of a text take up to two hundred times its memory.
 const TEXT_MAX: usize = 256 << 10;

@@ -6,7 +6,7 @@ use datafusion::sql::sqlparser::tokenizer::Token;
 use error::Result;
 use reference::Levels;
 
-use super::text::{Text, pieces};
+use crate::parse::tokens::{Text, pieces};
 
 /// The statements of a text, each as written.
 ///

@@ -11,9 +11,10 @@ use privacy::{AmountClass, SeededEntropy};
 use publication::dimension::Dimension;
 use publication::{Publication, Sheet};
 
-use super::super::planner::Decision;
-use super::super::{answer, cube, hidden};
+use super::super::answer;
 use super::*;
+use crate::answer::{reuse, suppression_notices};
+use crate::session::planner::Decision;
 
 /// The position of the bin that ends at 30 minutes, and of the last.
 const HALF_HOUR: usize = 6;
@@ -109,7 +110,7 @@ fn a_cube_is_used_for_quantiles_only_where_it_has_them_and_each_group_is_one_cel
     let found = |sql: &str, cube: &Publication| {
         let decision = decide(sql);
         let answers = [(Arc::new(cube.manifest.clone()), ())];
-        let found = cube::find(&decision.questions[0].priced, &answers, |()| Ok(cube.clone()));
+        let found = reuse::find(&decision.questions[0].priced, &answers, |()| Ok(cube.clone()));
         found.unwrap().is_some()
     };
     let of_women = format!("SELECT percentile_cont(minutes, 0.75) {from} WHERE gender = 'F'");
@@ -140,7 +141,7 @@ fn a_sum_of_few_is_null_and_of_millions_told() {
     // Groups just above the threshold of 273.
     let notes = [280, 300, 320, 340].map(|people| {
         let few = published(&priced.plan, [people, 0]);
-        hidden::beside((&few.manifest, &few.sheet), &priced.readings, None).notes
+        suppression_notices::beside((&few.manifest, &few.sheet), &priced.readings, None).notes
     });
     let notes = notes.concat().join("\n");
     assert!(
@@ -149,7 +150,8 @@ fn a_sum_of_few_is_null_and_of_millions_told() {
     );
     assert!(notes.contains("sum below "), "{notes}");
     let many = published(&priced.plan, [6_000_000, 4_000_000]);
-    let notes =
-        hidden::beside((&many.manifest, &many.sheet), &priced.readings, None).notes.join("\n");
+    let notes = suppression_notices::beside((&many.manifest, &many.sheet), &priced.readings, None)
+        .notes
+        .join("\n");
     assert!(!notes.contains("NULL"), "{notes}");
 }

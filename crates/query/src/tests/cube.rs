@@ -3,9 +3,9 @@
 use publication::{Estimate, Manifest, Missing, Publication, Row, Shares, Sheet, Word};
 
 use super::super::answer::groups;
-use super::super::cube::find;
 use super::super::price::Priced;
 use super::*;
+use crate::answer::reuse::find;
 
 /// A question as the planner prices it.
 fn priced(planner: &Planner<'_>, sql: &str) -> Priced {

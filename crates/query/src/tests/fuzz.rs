@@ -8,10 +8,10 @@ use datafusion::common::tree_node::TreeNodeRecursion;
 use datafusion::logical_expr::LogicalPlan;
 use fastrand::Rng;
 
-use super::super::planner::Decision;
-use super::super::tables::is_slot;
 use super::*;
-use crate::reach::people;
+use crate::analyse::reaches_people::people;
+use crate::schema::table_providers::is_slot;
+use crate::session::planner::Decision;
 
 /// The required outcome of a statement.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -4,10 +4,10 @@ use arrow::datatypes::DataType;
 use privacy::{Budget, Percent};
 use publication::Measure;
 
-use super::super::explain::{self, Menu};
-use super::super::question::Output;
 use super::*;
-use crate::question::Answered;
+use crate::analyse::question::Answered;
+use crate::analyse::question::Output;
+use crate::price::explain::{self, Menu};
 
 const CELLS: &str = "FROM visit GROUP BY category";
 

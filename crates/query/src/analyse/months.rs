@@ -1,0 +1,117 @@
+//! The months that an aggregate is about. Each has its own budget and its own people, so only sums may span two.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use jiff::civil::Date;
+use publication::Period;
+use publication::amounts::TOTAL;
+use publication::dimension::Dimension;
+
+use super::expression::{Public, common};
+use crate::analyse::counted_rows::names_days;
+use crate::analyse::counted_rows::{Counted, Rows};
+use crate::analyse::group_by::Groups;
+use crate::analyse::statement_inputs::Asking;
+use crate::error::Result;
+use crate::refusal::rule::period;
+use crate::schema::bins::Filters;
+
+/// The months of some numbers of an aggregate.
+#[derive(Default)]
+pub struct Months {
+    /// Ascending; none if the statement leaves them to the session.
+    pub all: BTreeSet<Period>,
+    /// The months that numbers without days of their own must cover to stand beside these.
+    pub of_neighbours: BTreeSet<Period>,
+    /// Whether a group has days of several of them.
+    pub are_added: bool,
+}
+
+/// Some numbers of an aggregate, as far as their months depend on them.
+pub struct MonthsRequest<'own> {
+    pub counted: &'own Counted,
+    pub groups: &'own Groups,
+    /// Whether they are all sums or averages of rows.
+    pub are_sums: bool,
+    /// The months to take if they name no days.
+    pub otherwise: &'own BTreeSet<Period>,
+}
+
+/// The months of the days that conditions name. Without such a condition, groups such as the month itself ask for all months.
+///
+/// # Errors
+/// `Q13` if most groups, or a cohort, would count a person across months.
+pub fn asked(request: &MonthsRequest<'_>, asking: &Asking<'_>) -> Result<Months> {
+    let MonthsRequest { counted, groups, are_sums, otherwise } = *request;
+    let mut days = named(&counted.rows, asking)?;
+    let mut of_neighbours = BTreeSet::new();
+    if let (Some(first), Some(last)) = (days.first(), days.last()) {
+        // A total beside "October's part of it" reaches from October to the month that it would have by itself.
+        let own = asking.month()?;
+        let span = Period::of(*first).min(own)..=Period::of(*last).max(own);
+        of_neighbours.extend(asking.lists.held.iter().filter(|it| span.contains(it)));
+    }
+    for (rows, _) in &counted.cohorts {
+        days.extend(named(rows, asking)?);
+    }
+    of_neighbours.extend(days.iter().map(|it| Period::of(*it)));
+    let is_named = !days.is_empty() || !otherwise.is_empty() && !counted.rows.nothing;
+    let is_by_period = |it: &Public| it.column().is_none() && names_days(it);
+    if days.is_empty() && is_named {
+        days = loaded(&counted.rows, asking);
+        days.retain(|it| otherwise.contains(&Period::of(*it)));
+        if days.is_empty() {
+            days = otherwise.iter().map(|it| it.first_day()).collect();
+        }
+    } else if !is_named && asking.period.is_none() && groups.keys.iter().any(is_by_period) {
+        days = loaded(&counted.rows, asking);
+    }
+    let all: BTreeSet<Period> = days.iter().map(|it| Period::of(*it)).collect();
+    let (Some(first), Some(last), 2..) = (days.first(), days.last(), all.len()) else {
+        return Ok(Months { all, of_neighbours, are_added: false });
+    };
+    let has_cohort = !counted.cohorts.is_empty()
+        || groups.keys.iter().any(|it| it.dimensions().contains(&TOTAL));
+    let spans = spans_months(&days, groups, asking)?;
+    let are_added = has_cohort || spans.contains(&true);
+    // Of the people of ten weeks, eight can be counted. Of those of each weekday, next to none can.
+    let are_mostly_apart = 2 * spans.iter().filter(|it| **it).count() <= spans.len();
+    match (are_added, is_named) {
+        (true, false) => Ok(Months::default()),
+        (true, true) if has_cohort || !(are_sums || are_mostly_apart) => {
+            Err(period::several(*first, *last, &asking.lists.held))
+        }
+        _ => Ok(Months { all, of_neighbours, are_added }),
+    }
+}
+
+/// The loaded days that conditions name. Without a loaded one it is the last, so that the question is refused for that month.
+fn named(rows: &Rows, asking: &Asking<'_>) -> Result<BTreeSet<Date>> {
+    let named = rows.named_days(asking)?.unwrap_or_default();
+    let named: BTreeSet<Date> = named.iter().filter_map(|it| it.parse().ok()).collect();
+    let own = &named & &loaded(rows, asking);
+    Ok(if own.is_empty() { named.last().copied().into_iter().collect() } else { own })
+}
+
+fn loaded(rows: &Rows, asking: &Asking<'_>) -> BTreeSet<Date> {
+    asking.snapshots.values().flat_map(|it| it.days(rows.view)).collect()
+}
+
+/// For each group of these days in each grouping set, whether it has days of different months.
+fn spans_months(days: &BTreeSet<Date>, groups: &Groups, asking: &Asking<'_>) -> Result<Vec<bool>> {
+    let mut spans = Vec::new();
+    let months: BTreeMap<String, Period> =
+        days.iter().map(|it| (it.to_string(), Period::of(*it))).collect();
+    let filters = Filters::from([(Dimension::Day, months.keys().cloned().collect())]);
+    for set in &groups.sets {
+        let keys = set.iter().map(|at| &groups.keys[*at]);
+        let keys = keys.filter(|it| it.dimensions() == [Dimension::Day]);
+        let keys = keys.map(|it| it.tabulated(&filters, asking)).collect::<Result<Vec<_>>>()?;
+        let axes: Vec<_> = keys.iter().flat_map(|it| &it.grid.axes).collect();
+        let together = common(Dimension::Day, months.keys().cloned().collect(), &axes).groups;
+        spans.extend(
+            together.iter().map(|it| it.array_windows().any(|[a, b]| months[a] != months[b])),
+        );
+    }
+    Ok(spans)
+}
