@@ -243,10 +243,15 @@ impl World {
         assert!(
             batches.iter().all(|it| names("data/reports").contains(&format!("ingest-{it}.html")))
         );
-        assert_eq!(
-            super::contents(&instance.vault_dir()).len(),
-            vault.manifest().files().count() + 1
-        );
+        // Beside what the manifest names there are only derived tables, whose names begin with the month's one state.
+        let (derived, stored): (Vec<_>, Vec<_>) = super::contents(&instance.vault_dir())
+            .into_iter()
+            .map(|(path, _)| path.to_string_lossy().into_owned())
+            .partition(|path| path.contains("/derived/stay/"));
+        assert_eq!(stored.len(), vault.manifest().files().count() + 1, "{stored:#?}");
+        let states: std::collections::BTreeSet<_> =
+            derived.iter().map(|path| path.rsplit('/').next().unwrap().split('-').next()).collect();
+        assert!(states.len() <= 1, "{derived:#?}");
         let keys: Vec<_> =
             names("keys").into_iter().filter(|it| it.starts_with("pseudonym-")).collect();
         let charges = engine::run::read_ledger(&instance).unwrap().charges().len();
