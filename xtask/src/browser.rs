@@ -6,14 +6,13 @@ use std::fs;
 use std::path::Path;
 use std::process::{Command, ExitStatus, Stdio};
 
-use crate::Outcome;
-use crate::cargo::{cargo, optimised};
+use crate::cargo::{optimised, target_folder};
+use crate::{Outcome, check};
 
 /// Installs the tests' packages in the build folder, and runs the tests there.
 #[expect(clippy::print_stdout, reason = "a task tells what it does")]
 pub(crate) fn run(root: &Path) -> Outcome {
-    let target = root.join(std::env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into()));
-    let scratch = target.join("browser");
+    let scratch = target_folder(root).join("browser");
     fs::create_dir_all(&scratch)?;
     for entry in fs::read_dir(root.join("crates/portal/browser"))? {
         let entry = entry?;
@@ -26,11 +25,10 @@ pub(crate) fn run(root: &Path) -> Outcome {
         .args(["ci", "--silent", "--ignore-scripts"])
         .current_dir(&scratch)
         .stdout(Stdio::null());
-    let mut twin = cargo(root);
-    twin.args(["build", "--quiet", "--locked", "--workspace", "--bin", "quorate-twin"]);
-    if !install.status()?.success() || !twin.status()?.success() {
-        return Err("the tests' packages or quorate-twin cannot be installed".into());
+    if !install.status()?.success() {
+        return Err("the tests' packages cannot be installed".into());
     }
+    let twin = check::program(root, "quorate-twin")?;
     let program = optimised(root)?;
     let node = |script: &str| {
         let mut node = Command::new("node");
@@ -38,9 +36,7 @@ pub(crate) fn run(root: &Path) -> Outcome {
         node
     };
     println!("| step | result |\n|---|---|");
-    let walks = node("walks.mjs")
-        .args([target.join("debug/quorate-twin"), scratch.join("leeds")])
-        .status()?;
+    let walks = node("walks.mjs").args([twin, scratch.join("leeds")]).status()?;
     let products = node("products.mjs").arg(scratch.join("products")).status()?;
     let answers = node("answers.mjs").arg(scratch.join("products")).status()?;
     let demo = node("demo.mjs").arg(scratch.join("demo")).status()?;

@@ -16,6 +16,11 @@ pub(crate) fn cargo(root: &Path) -> Command {
     cargo
 }
 
+/// The folder that cargo builds in.
+pub(crate) fn target_folder(root: &Path) -> PathBuf {
+    root.join(env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into()))
+}
+
 /// A program without what `cargo xtask` says to its own.
 ///
 /// Build scripts watch some of those variables (ring: `CARGO_MANIFEST_DIR`, `CARGO_PKG_NAME`): with them,
@@ -72,8 +77,7 @@ pub(crate) fn optimised(root: &Path) -> Result<PathBuf, Box<dyn std::error::Erro
     if !cargo(root).args(build).status()?.success() {
         return Err(format!("`cargo build --profile {profile}` failed").into());
     }
-    let target = std::env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into());
-    Ok(root.join(target).join(profile).join("quorate"))
+    Ok(target_folder(root).join(profile).join("quorate"))
 }
 
 /// An optimised example, ready for its arguments: the one that was built with `QUORATE_PROGRAM`, or else `cargo run` of it.

@@ -4,6 +4,7 @@
 //! touches, and `--slow` runs the longer checks. `cargo xtask test` runs some tests of the same build.
 
 mod build;
+mod change;
 mod compiler;
 mod quick;
 mod runner;
@@ -13,13 +14,15 @@ mod summary;
 mod targets;
 mod watch;
 
+use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::time::Instant;
 
 use crate::Outcome;
 use crate::cargo::{TestProgram, cargo, succeeds};
 use crate::{advisories, tools};
-use quick::Change;
+pub(crate) use build::program;
+use change::Change;
 use runner::Job;
 pub(crate) use summary::Skip;
 use summary::Summary;
@@ -27,16 +30,23 @@ use targets::{Target, Workspace};
 
 /// What to check.
 #[derive(clap::Args)]
+#[expect(clippy::struct_excessive_bools, reason = "each is a flag")]
 pub(crate) struct Arguments {
     /// Only what a change touches, in about five minutes.
-    #[arg(long, conflicts_with = "slow")]
+    #[arg(long, conflicts_with = "slow", group = "of_change")]
     quick: bool,
     /// The change is all since this commit; by default, what is not committed, or else the last commit.
-    #[arg(long, value_name = "COMMIT", requires = "quick")]
+    #[arg(long, value_name = "COMMIT", requires = "of_change")]
     since: Option<String>,
     /// What takes longer instead: ten million draws, thousands of crashes, every mutant.
     #[arg(long)]
     slow: bool,
+    /// Only the slow steps of the changed paths.
+    #[arg(long, requires = "slow", group = "of_change")]
+    changed: bool,
+    /// Print the slow steps' commands, and run none.
+    #[arg(long, requires = "slow")]
+    list: bool,
     /// Only this slow step.
     #[arg(long, requires = "slow", value_parser = slow::names())]
     step: Option<String>,
@@ -57,10 +67,13 @@ pub(crate) struct Tests {
 
 pub(crate) fn run(arguments: &Arguments, root: &Path) -> Outcome {
     let mut summary = Summary::default();
+    let read_change = || Change::read(root, arguments.since.as_deref());
     if arguments.slow {
-        slow::run(root, arguments.step.as_deref(), &mut summary);
+        let change = arguments.changed.then(read_change).transpose()?;
+        let steps = slow::choose(root, arguments.step.as_deref(), change.as_ref())?;
+        slow::run(root, &steps, arguments.list, &mut summary);
     } else if arguments.quick {
-        changed(root, &Change::read(root, arguments.since.as_deref())?, &mut summary)?;
+        changed(root, &read_change()?, &mut summary)?;
     } else {
         whole(root, &mut summary);
     }
@@ -71,6 +84,23 @@ pub(crate) fn run(arguments: &Arguments, root: &Path) -> Outcome {
 }
 
 pub(crate) fn test(wanted: &Tests, root: &Path) -> Outcome {
+    test_with(wanted, &[], root)
+}
+
+/// Runs the tests of one program whose names have `filter`, with more variables in their environment.
+pub(crate) fn test_program(
+    label: &str,
+    filter: &str,
+    variables: &[(&str, OsString)],
+    root: &Path,
+) -> Outcome {
+    let wanted = Tests { filters: vec![filter.to_owned()], within: vec![label.to_owned()] };
+    // Such a run is one long test, which the runner must not take for a hung one.
+    let variables = [variables, &[(testkit::ALL_CASES, "1".into())]].concat();
+    test_with(&wanted, &variables, root)
+}
+
+fn test_with(wanted: &Tests, variables: &[(&str, OsString)], root: &Path) -> Outcome {
     let (workspace, mut summary) = (Workspace::read(root)?, Summary::default());
     let is_in = |label: &str, scope: &String| Path::new(label).starts_with(scope);
     let labels: Vec<String> = workspace.targets.iter().map(Target::label).collect();
@@ -94,6 +124,7 @@ pub(crate) fn test(wanted: &Tests, root: &Path) -> Outcome {
             let mut job = Job::of(program, &tools);
             job.command
                 .args(&wanted.filters)
+                .envs(variables.iter().cloned())
                 .envs(std::env::vars_os().filter(|(name, _)| name == "QUORATE_WIRES"));
             job
         });

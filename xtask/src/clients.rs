@@ -11,7 +11,7 @@ use std::process::{Command, Stdio};
 use serde::Deserialize;
 
 use crate::Outcome;
-use crate::cargo::optimised;
+use crate::cargo::{optimised, target_folder};
 
 #[derive(clap::Args)]
 pub(crate) struct Arguments {
@@ -81,8 +81,7 @@ impl Instance {
         scratch: Option<&Path>,
         folder: &Path,
     ) -> Result<Self, Box<dyn std::error::Error>> {
-        let target = std::env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into());
-        let target = root.join(target);
+        let target = target_folder(root);
         let scratch =
             scratch.map_or_else(|| target.with_file_name("quorate-clients"), Path::to_owned);
         let programs = scratch.join("programs");

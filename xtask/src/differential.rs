@@ -2,8 +2,8 @@
 
 use std::path::Path;
 
-use crate::Outcome;
-use crate::cargo::{cargo, optimised};
+use crate::cargo::optimised;
+use crate::{Outcome, check};
 
 /// How many statements.
 #[derive(clap::Args)]
@@ -14,10 +14,9 @@ pub(crate) struct Arguments {
 }
 
 pub(crate) fn run(arguments: &Arguments, root: &Path) -> Outcome {
-    let mut test = cargo(root);
-    test.args(["test", "--quiet", "--workspace", "--test", "postgresql"]);
-    test.args(["--", "--nocapture", "differential::"]);
-    test.env("QUORATE_PROGRAM", optimised(root)?);
-    test.env("QUORATE_STATEMENTS", arguments.statements.to_string());
-    if test.status()?.success() { Ok(()) } else { Err("a statement has another answer".into()) }
+    let variables = [
+        ("QUORATE_PROGRAM", optimised(root)?.into()),
+        ("QUORATE_STATEMENTS", arguments.statements.to_string().into()),
+    ];
+    check::test_program("quorate/postgresql", "differential::", &variables, root)
 }

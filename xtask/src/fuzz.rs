@@ -9,7 +9,7 @@ use std::io;
 use std::path::{Path, PathBuf};
 
 use crate::Outcome;
-use crate::cargo::{cargo, plain};
+use crate::cargo::{cargo, plain, target_folder};
 
 /// What may be fuzzed, and whether its inputs are text.
 const TARGETS: [(&str, bool); 5] = [
@@ -41,8 +41,7 @@ pub(crate) struct Arguments {
 }
 
 pub(crate) fn run(arguments: &Arguments, root: &Path) -> Outcome {
-    let target = std::env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into());
-    let target = root.join(target).join("fuzz");
+    let target = target_folder(root).join("fuzz");
     // Named, so that build scripts are built without it.
     let host = "x86_64-unknown-linux-gnu";
     if let Some(unknown) =
@@ -110,6 +109,25 @@ pub(crate) fn run(arguments: &Arguments, root: &Path) -> Outcome {
         }
     }
     Ok(())
+}
+
+/// The targets whose own file, or a file that they are built from, `is_changed` by the start of its path.
+pub(crate) fn targets_of(
+    root: &Path,
+    is_changed: &dyn Fn(&str) -> bool,
+) -> io::Result<Vec<String>> {
+    let mut names = Vec::new();
+    for (name, _) in TARGETS {
+        let file = format!("fuzz/src/{name}.rs");
+        let source = fs::read_to_string(root.join(&file))?;
+        let mut included = source
+            .lines()
+            .filter_map(|line| line.split("#[path = \"../../").nth(1)?.split('"').next());
+        if is_changed(&file) || included.any(is_changed) {
+            names.push(name.to_owned());
+        }
+    }
+    Ok(names)
 }
 
 fn size(file: &DirEntry) -> u64 {

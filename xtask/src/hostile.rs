@@ -7,8 +7,8 @@ use std::fs;
 use std::path::Path;
 use std::process::{Command, Stdio};
 
-use crate::Outcome;
-use crate::cargo::cargo;
+use crate::cargo::{optimised, target_folder};
+use crate::{Outcome, check};
 
 #[derive(clap::Args)]
 pub(crate) struct Arguments {
@@ -26,16 +26,9 @@ pub(crate) struct Arguments {
 }
 
 pub(crate) fn run(arguments: &Arguments, root: &Path) -> Outcome {
-    let target = std::env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into());
-    let target = root.join(target);
-    let profile: &[&str] = if arguments.debug { &[] } else { &["--profile=measure"] };
-    let build = ["build", "--quiet", "--package", "quorate", "--package", "quorate-hostile"];
-    if !cargo(root).args(build).args(profile).status()?.success() {
-        return Err("program and clients cannot be built".into());
-    }
-    let built = target.join(if arguments.debug { "debug" } else { "measure" });
-    let quorate = built.join("quorate");
-    let scratch = target.with_file_name("quorate-hostile");
+    let quorate = if arguments.debug { check::program(root, "quorate")? } else { optimised(root)? };
+    let clients = check::program(root, "quorate-hostile")?;
+    let scratch = target_folder(root).with_file_name("quorate-hostile");
     if scratch.exists() {
         fs::remove_dir_all(&scratch)?;
     }
@@ -52,7 +45,7 @@ pub(crate) fn run(arguments: &Arguments, root: &Path) -> Outcome {
     if !demo.env("XDG_STATE_HOME", &state).stdout(Stdio::null()).status()?.success() {
         return Err("the instance cannot be made".into());
     }
-    let mut clients = Command::new(built.join("quorate-hostile"));
+    let mut clients = Command::new(clients);
     clients.arg(&quorate).arg(instance.join("data")).arg((arguments.minutes * 60).to_string());
     clients.arg(arguments.honest.to_string());
     let held = clients.args(&arguments.kinds).env("XDG_STATE_HOME", &state).status()?.success();

@@ -81,6 +81,12 @@ pub(crate) fn run(arguments: &Arguments, root: &Path) -> Outcome {
     if missed == 0 { Ok(()) } else { Err("a mistake that no test catches".into()) }
 }
 
+/// The names of the mutants in some files.
+pub(crate) fn in_files(root: &Path, files: &[PathBuf]) -> Result<Vec<String>, Box<dyn Error>> {
+    let mutants = list(root)?.into_iter().filter(|mutant| files.contains(&mutant.file));
+    Ok(mutants.map(|mutant| mutant.name).collect())
+}
+
 /// The test that fails with a mutant and passes without; `green` has the tests that were seen to pass.
 fn killer(
     copy: &Mutated,

@@ -5,7 +5,7 @@ use std::process::Stdio;
 use std::time::Instant;
 
 use crate::Outcome;
-use crate::cargo::cargo;
+use crate::cargo::{cargo, profile};
 
 /// How many statements.
 #[derive(clap::Args)]
@@ -29,7 +29,7 @@ pub(crate) fn run(arguments: &Arguments, root: &Path) -> Outcome {
     };
     let started = Instant::now();
     let mut cargo = cargo(root);
-    cargo.args(["test", "--profile=measure", "--package", "quorate-query", "--lib"]);
+    cargo.args(["test", "--profile", &profile(), "--package", "quorate-query", "--lib"]);
     if arguments.quiet {
         cargo.arg("--quiet").stdout(Stdio::null());
     }

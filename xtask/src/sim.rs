@@ -1,10 +1,8 @@
 //! `cargo xtask sim`: simulates the ledger and releases on a disk that dies, fails and fills up.
 
 use std::path::Path;
-use std::process::Stdio;
 
-use crate::Outcome;
-use crate::cargo::cargo;
+use crate::{Outcome, check};
 
 /// What to simulate.
 #[derive(clap::Args)]
@@ -18,9 +16,6 @@ pub(crate) struct Arguments {
     /// One part of the program alone.
     #[arg(long, value_parser = PARTS)]
     only: Option<String>,
-    /// Say the results alone.
-    #[arg(long)]
-    quiet: bool,
 }
 
 const PARTS: [&str; 2] = ["ledger", "engine"];
@@ -33,20 +28,10 @@ pub(crate) fn run(arguments: &Arguments, root: &Path) -> Outcome {
     };
     for part in PARTS.iter().filter(|&&it| arguments.only.as_deref().is_none_or(|only| only == it))
     {
-        let mut cargo = cargo(root);
-        cargo.args(["test", "--package", &format!("quorate-{part}"), "--lib"]);
-        if arguments.quiet {
-            cargo.arg("--quiet");
-        }
-        let status = cargo
-            .args(["--", "crash::"])
-            .env("QUORATE_SEEDS", &seeds)
-            .stdout(if arguments.quiet { Stdio::null() } else { Stdio::inherit() })
-            .status()?;
-        println!("{part}: seeds {seeds}, {}", if status.success() { "held" } else { "BROKEN" });
-        if !status.success() {
-            return Err(format!("the simulation of the {part} found a fault").into());
-        }
+        let variables = [("QUORATE_SEEDS", seeds.clone().into())];
+        check::test_program(&format!("{part}/{part}"), "crash::", &variables, root)
+            .map_err(|_| format!("the simulation of the {part} found a fault"))?;
+        println!("{part}: seeds {seeds}, held");
     }
     Ok(())
 }

@@ -25,9 +25,12 @@ pub fn or_skip<T>(need: &str, found: Option<T>) -> Option<T> {
     found
 }
 
-/// The size of a long test: a `sample`, or `all` if `QUORATE_ALL_CASES` is set, as in the slow check.
+/// The variable with which the slow check asks for all cases.
+pub const ALL_CASES: &str = "QUORATE_ALL_CASES";
+
+/// The size of a long test: a `sample`, or `all` if [`ALL_CASES`] is set.
 pub fn cases<T>(sample: T, all: T) -> T {
-    if env::var_os("QUORATE_ALL_CASES").is_some() { all } else { sample }
+    if env::var_os(ALL_CASES).is_some() { all } else { sample }
 }
 
 /// Whether a program is on the path; reports a skip if it is not.

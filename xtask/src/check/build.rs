@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::env;
 use std::error::Error;
 use std::io::{BufRead, BufReader};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::Instant;
 
@@ -12,7 +12,7 @@ use serde_json::Value;
 
 use super::summary::Summary;
 use super::watch::PROGRESS_EVERY;
-use crate::cargo::{TestProgram, cargo};
+use crate::cargo::{TestProgram, cargo, succeeds, target_folder};
 
 /// Cargo, set up for this build.
 pub(super) fn linting(root: &Path) -> Command {
@@ -72,6 +72,14 @@ pub(super) fn programs(
     programs.sort();
     programs.dedup();
     Ok(programs)
+}
+
+/// One of the workspace's programs, from the check's build.
+pub(crate) fn program(root: &Path, name: &str) -> Result<PathBuf, Box<dyn Error>> {
+    // `targets.rs` says why xtask is named; the example brings the features that the tests ask for.
+    let selection = ["--workspace", "--bin=xtask", "--example=features", "--bin", name];
+    succeeds(linting(root).arg("build").args(selection))?;
+    Ok(target_folder(root).join("debug").join(name))
 }
 
 /// The warning or error in a line of cargo's JSON, as the compiler would print it.

@@ -9,9 +9,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::error::Error;
 use std::path::{Path, PathBuf};
-use std::process::Command;
 use std::time::{Duration, Instant};
 
+use super::change::Change;
 use super::runner::{Job, run_jobs};
 use super::summary::{Skip, Summary};
 use super::targets::{Kind, Target};
@@ -28,35 +28,7 @@ const WALK: &str = "a_town_goes_from_raw_files_to_a_partners_answer";
 /// Reads every source and page, so any change concerns it.
 const PROJECT_CHECKS: &str = "xtask/xtask";
 
-/// The files of a change, below the root.
-pub(super) struct Change {
-    files: Vec<PathBuf>,
-}
-
 impl Change {
-    /// What differs from the commit `since`. By default that is what is not committed, or else the last commit.
-    pub fn read(root: &Path, since: Option<&str>) -> Result<Self, Box<dyn Error>> {
-        let git = |arguments: &[&str]| -> Result<String, Box<dyn Error>> {
-            said(Command::new("git").args(arguments).current_dir(root).output()?)
-        };
-        let changed_since =
-            |commit| git(&["diff", "-z", "--name-only", "--no-renames", commit, "--"]);
-        let mut names = changed_since(since.unwrap_or("HEAD"))?;
-        names += &git(&["ls-files", "-z", "--others", "--exclude-standard"])?;
-        if names.is_empty() && since.is_none() {
-            names = changed_since("HEAD~")?;
-        }
-        Ok(Self { files: names.split_terminator('\0').map(PathBuf::from).collect() })
-    }
-
-    /// Whether a file with one of these endings has changed.
-    pub fn has_any(&self, endings: &[&str]) -> bool {
-        self.files
-            .iter()
-            .filter_map(|file| file.extension()?.to_str())
-            .any(|ending| endings.contains(&ending))
-    }
-
     /// Whether a target is built.
     pub fn needs(&self, target: &Target) -> bool {
         self.touches(target) || [WALK_PROGRAM, PROJECT_CHECKS].contains(&target.label().as_str())
@@ -75,7 +47,8 @@ impl Change {
         })
     }
 
-    fn touches(&self, target: &Target) -> bool {
+    /// Whether a target is made from a changed file.
+    pub fn touches(&self, target: &Target) -> bool {
         self.files_of(target).next().is_some()
     }
 

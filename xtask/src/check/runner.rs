@@ -25,8 +25,9 @@ const ONLY_WITH_POSTGRESQL: [&str; 5] =
 
 /// A program that is silent for so long has hung. On a slow machine the longest test takes a few minutes, and with all
 /// its cases many times as long.
-fn patience() -> Duration {
-    Duration::from_mins(testkit::cases(15, 180))
+fn patience(command: &Command) -> Duration {
+    let has_all_cases = command.get_envs().any(|(name, _)| name == testkit::ALL_CASES);
+    Duration::from_mins(if has_all_cases || testkit::cases(false, true) { 180 } else { 15 })
 }
 
 /// A process that runs tests.
@@ -53,7 +54,7 @@ pub(super) fn run(
     again.name += " (private PostgreSQL)";
     again.command.env("QUORATE_WIRES", "postgresql");
     if tools.iter().any(|it| it.0 == POSTGRESQL.name) {
-        if std::env::var_os("QUORATE_ALL_CASES").is_none() {
+        if testkit::cases(true, false) {
             jobs[at].command.args(ONLY_WITH_POSTGRESQL.into_iter().flat_map(|it| ["--skip", it]));
         }
         jobs.insert(at, again);
@@ -97,9 +98,9 @@ impl Job {
     fn run(mut self) -> Summary {
         let (mut found, started) = (Summary::default(), Instant::now());
         let mut output = String::new();
-        self.command.stdin(Stdio::null());
+        let patience = patience(self.command.stdin(Stdio::null()));
         let ending =
-            watch::run(&self.name, self.command, patience(), &mut output).unwrap_or_else(|cause| {
+            watch::run(&self.name, self.command, patience, &mut output).unwrap_or_else(|cause| {
                 output += &cause.to_string();
                 Ending::Failed
             });
