@@ -16,6 +16,8 @@ mod dist;
 mod fuzz;
 mod hostile;
 mod mutants;
+#[cfg(test)]
+mod product_names;
 mod proofs;
 mod questions;
 mod recipes;

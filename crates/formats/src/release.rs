@@ -8,6 +8,7 @@ use publication::baselines::BaselineDays;
 use publication::dimension::{self, Dimension};
 use publication::grid::Grid;
 use publication::pools::ReleasePools;
+use publication::product::{Properties, Rows};
 use publication::{ALL, BIAS, Manifest, PLACE_ERROR, Publication, Ratio, Row, Sheet, Weighted};
 use reference::Geography;
 
@@ -302,30 +303,18 @@ fn tables(publication: &Publication, weighted: Option<&Weighted>, land: &Geograp
 
 /// Titles the columns `rows` and `average_day` by what they count in a product; their names stay.
 fn say_what_is_counted(measure: &mut Measure, product: &str) {
-    let counted = counted_by_rows(product);
+    let rows = Properties::of(product).rows;
+    let counted = rows.plural();
     if let Some(rest) = measure.title.strip_prefix("Rows") {
         measure.title = format!("{}{rest}", title(counted));
         counted.clone_into(&mut measure.unit);
     } else if let Some(rest) = measure
         .title
         .strip_prefix("Average day")
-        .filter(|_| ["trips", "non-residents"].contains(&counted))
+        .filter(|_| matches!(rows, Rows::Trips | Rows::NonResidents))
     {
         measure.title = format!("{} on an average day{rest}", title(counted));
         counted.clone_into(&mut measure.unit);
-    }
-}
-
-/// What the column `rows` of a product counts.
-pub(crate) fn counted_by_rows(product: &str) -> &'static str {
-    match product {
-        "trips" => "trips",
-        "commuting" => "commuters",
-        "inbound" | "outbound" => "journeys",
-        "visitors" | "zone_visitors" | "catchment" | "profiles" => "stays",
-        _ if publication::is_footfall(product) => "non-residents",
-        _ if product.contains("web") => "visits",
-        _ => "records",
     }
 }
 

@@ -31,6 +31,7 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use minijinja::value::Serde;
 use minijinja::{Value, context};
+use publication::product::{People, Properties};
 
 use crate::assets;
 
@@ -83,6 +84,8 @@ fn rendered(report: &Report, scores: &serde_json::Value) -> Result<String, minij
     let shapes = report.geography.iter().flat_map(|it| &it.districts);
     let shapes: std::collections::BTreeMap<&str, _> =
         shapes.map(|it| (it.code.as_str(), (&it.name, &it.region))).collect();
+    let products = || report.costs.iter().map(|cost| cost.product.as_str());
+    let of_sims = products().find(|name| Properties::of(name).people == People::SimsFromAbroad);
     let values = context! {
         it => Value::from(Serde(report)),
         scores => Value::from(Serde(scores)),
@@ -93,6 +96,8 @@ fn rendered(report: &Report, scores: &serde_json::Value) -> Result<String, minij
         district => report.geography.as_ref().map_or("district", |it| it.word),
         audience => report.audience.iter().map(audience::drawn).collect::<Value>(),
         movement => report.movement.iter().map(movement::largest).collect::<Value>(),
+        product_of_sims => of_sims,
+        has_only_services => products().all(|name| Properties::of(name).sums_services),
         inferred => publication::INFERRED,
         comparable => publication::COMPARABLE,
         towns => reference::TOWNS_ATTRIBUTION,

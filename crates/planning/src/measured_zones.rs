@@ -11,7 +11,7 @@ use vault::own_zones::AddedZone;
 use crate::product;
 
 /// The product whose tables a partner's own release has.
-pub const OWN_PRODUCT: &str = "zone_visitors";
+pub const OWN_PRODUCT: &str = publication::product::ZONE_VISITORS;
 
 /// Whether a release that was charged as a question is a partner's own.
 #[must_use]

@@ -25,6 +25,7 @@ pub use family::{
 };
 pub use mechanism::{Mechanism, Opened};
 pub(crate) use pools::adds_up_with;
+use publication::product::Properties;
 pub use rules::{ListPairs, Rules, Subtraction};
 pub use selection::Selected;
 pub use series::{snapshot_hours, snapshot_hours_in};
@@ -216,11 +217,11 @@ impl PrivatePlan {
         self.subject.is_question()
     }
 
-    /// Whether it is a product that counts only those who do not live in a place.
+    /// What its product declares.
     #[doc(hidden)]
     #[must_use]
-    pub fn is_footfall(&self) -> bool {
-        !self.is_question() && publication::is_footfall(self.subject.name())
+    pub fn properties(&self) -> Properties {
+        Properties::of(self.subject.name())
     }
 
     /// Whether any of its tables sums a measure.

@@ -1,7 +1,7 @@
 //! The registered products: what each may group people by, and its default share of a month.
 //!
-//! A product is one file and one line in [`all`]. What is measured, and at what cost, is set in the operator's
-//! `policy/<product>.toml`, which a protection officer reads and edits.
+//! A product is one file, one line in [`all`], and one of properties in `publication`. What is measured, and at what
+//! cost, is set in the operator's `policy/<product>.toml`, which a protection officer reads and edits.
 
 mod audience;
 pub mod edit;
@@ -20,6 +20,7 @@ use error::Code;
 use privacy::Rho;
 use publication::View;
 use publication::dimension::Dimension;
+use publication::product::Properties;
 
 use edit::repriced;
 use error::{Error, Result, io_error};
@@ -42,6 +43,13 @@ pub struct Product {
 }
 
 impl Product {
+    /// What it declares to the code that treats products differently.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn properties(&self) -> Properties {
+        Properties::of(self.name)
+    }
+
     /// Whether it is a dated series, which is charged once a month and grows as days are loaded.
     #[must_use]
     pub fn is_series(&self) -> bool {
@@ -61,7 +69,7 @@ impl Product {
     /// Whether its tables may sum the visits, minutes and days of sites.
     #[must_use]
     pub fn sums_visits(&self) -> bool {
-        self.name == audience::WEB_USAGE.name
+        self.properties().sums_visits
     }
 }
 
@@ -69,12 +77,10 @@ impl Product {
 ///
 /// Footfall leads those of stays. It pays for the most precise calibration, which then serves them all.
 pub fn all() -> impl Iterator<Item = &'static Product> + Clone {
-    let with_footfall = ALL.into_iter().flat_map(|product| {
-        (product.name == place::VISITORS.name)
-            .then_some(&footfall::FOOTFALL)
-            .into_iter()
-            .chain([product])
-    });
+    let has_no_stays = |product: &&Product| !product.view.is_of_stays();
+    let before = ALL.into_iter().take_while(has_no_stays);
+    let after = ALL.into_iter().skip_while(has_no_stays);
+    let with_footfall = before.chain([&footfall::FOOTFALL]).chain(after);
     with_footfall.chain([&footfall::FOOTFALL_PROFILES, &footfall::ZONE_FOOTFALL])
 }
 
@@ -164,4 +170,27 @@ fn write(
         fs::write(&path, text).map_err(|cause| io_error("write", &path, &cause))?;
     }
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use publication::product::{DECLARED, People, Rows};
+
+    use super::*;
+
+    #[test]
+    fn every_product_declares_its_properties_once_and_they_fit_its_view() {
+        for product in all() {
+            let Product { name, view, .. } = *product;
+            let lines = DECLARED.iter().filter(|(declared, _)| *declared == name);
+            assert_eq!(lines.count(), 1, "declare {name} in crates/publication/src/product.rs");
+            let Properties { people, rows, sums_services, .. } = product.properties();
+            assert_eq!(rows == Rows::Visits, view.is_of_web(), "{name}");
+            assert_eq!(rows == Rows::Trips, view == View::Trip, "{name}");
+            assert_eq!(rows == Rows::Journeys, view.is_of_journeys(), "{name}");
+            assert_eq!(people == People::ActivePhones, view == View::Presence, "{name}");
+            assert_eq!(people == People::SimsFromAbroad, view == View::Inbound, "{name}");
+            assert_eq!(sums_services, view == View::Activity, "{name}");
+        }
+    }
 }

@@ -6,14 +6,6 @@ use serde::{Deserialize, Serialize};
 
 use crate::view::View;
 
-/// Whether a product counts the footfall of people who do not live in a place. Its `rows` are different people, with an
-/// estimate of those who left no trace.
-#[doc(hidden)]
-#[must_use]
-pub fn is_footfall(product: &str) -> bool {
-    ["footfall", "footfall_profiles", "zone_footfall"].contains(&product)
-}
-
 /// How stays and trips were inferred.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]

@@ -30,6 +30,8 @@ mod period;
 mod places;
 #[doc(hidden)]
 pub mod pools;
+#[doc(hidden)]
+pub mod product;
 mod quality;
 mod range;
 #[doc(hidden)]
@@ -44,8 +46,6 @@ mod word;
 
 pub use estimate::{Estimate, Ratio};
 pub use folder::Publication;
-#[doc(hidden)]
-pub use inference::is_footfall;
 pub use inference::{Calibration, Density, Inference};
 pub use manifest::{
     Absent, LeastError, Manifest, MarginalRecord, QuantilesRecord, QuestionRecord, Read,

@@ -13,6 +13,7 @@ use crate::dimension::{DAY_TYPES, Dimension};
 use crate::inference::Inference;
 use crate::missing::Days;
 use crate::pools::ReleasePools;
+use crate::product::Properties;
 use crate::quality::QualityRecord;
 use crate::selection::Selection;
 use crate::sheet::Sheet;
@@ -306,6 +307,13 @@ pub struct QuestionRecord {
 }
 
 impl Manifest {
+    /// What its product declares.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn properties(&self) -> Properties {
+        Properties::of(&self.product)
+    }
+
     /// The layout that this program writes, and the newest that it reads.
     pub const SCHEMA: NonZeroU32 = NonZeroU32::MIN;
 

@@ -7,7 +7,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::release::RESIDENTS;
+use publication::product::Properties;
+
 use crate::table::Book;
 
 /// Tables of one product with the same rows, and their bases.
@@ -35,8 +36,8 @@ impl Families {
     /// Sorts the tables of a book.
     pub fn of(book: &Book) -> Self {
         let mut sorted = Self::default();
-        let (residents, others): (Vec<usize>, Vec<usize>) =
-            (0..book.sheets.len()).partition(|it| book.sheets[*it].product == RESIDENTS);
+        let (residents, others): (Vec<usize>, Vec<usize>) = (0..book.sheets.len())
+            .partition(|it| Properties::of(&book.sheets[*it].product).is_base_of_weights);
         for sheet in residents {
             sorted.residents.extend(&book.sheets[sheet].tables);
         }

@@ -10,12 +10,10 @@ use error::Code;
 use publication::Publication;
 use publication::grid::{Grid, LabelFilter};
 use publication::pools::ReleasePools;
+use publication::product::Properties;
 use serde::Deserialize;
 
 use crate::error::{Error, Result};
-
-/// The product whose tables say who the people are.
-pub(crate) const RESIDENTS: &str = "residents";
 
 const MANIFEST: &str = "manifest.json";
 const DATA: &str = "data.csv";
@@ -30,6 +28,12 @@ pub(crate) struct Manifest {
     files: BTreeMap<String, String>,
     #[serde(default)]
     levels: BTreeMap<String, String>,
+}
+
+impl Manifest {
+    fn says_who_people_are(&self) -> bool {
+        Properties::of(&self.product).is_base_of_weights
+    }
 }
 
 /// A table: its name, and the most of its cells that one person is in.
@@ -65,11 +69,11 @@ pub(crate) fn read_all(folders: &[PathBuf]) -> Result<Vec<Release>> {
         return Err(Error::new(Code::T09, what).remedy("name each release folder once"));
     }
     // Residents may be of an earlier month: a calendar measures them less often.
-    let residents = releases.iter().filter(|it| it.manifest.product == RESIDENTS).count();
+    let residents = releases.iter().filter(|it| it.manifest.says_who_people_are()).count();
     let newest = releases.iter().max_by_key(|it| &it.manifest.period);
     let is_other = |it: &&Release| {
         newest.is_some_and(|own| own.manifest.period != it.manifest.period)
-            && (residents > 1 || it.manifest.product != RESIDENTS)
+            && (residents > 1 || !it.manifest.says_who_people_are())
     };
     if let Some((a, b)) = releases.iter().find(is_other).zip(newest) {
         let of = |it: &Release| format!("{} is for {}", it.manifest.id, it.manifest.period);
@@ -89,7 +93,7 @@ pub(crate) fn read_all(folders: &[PathBuf]) -> Result<Vec<Release>> {
             "use the current one: the column `superseded` of released tables marks the others",
         ));
     }
-    if !releases.iter().any(|it| it.manifest.product == RESIDENTS) {
+    if !releases.iter().any(|it| it.manifest.says_who_people_are()) {
         return Err(Error::new(Code::T04, "none of the releases says where people live")
             .allowed("at least one release of the product `residents`")
             .remedy("add the residents release of the same month, or the newest one before it"));

@@ -12,6 +12,7 @@ use access::Officer;
 use error::Code;
 use ledger::disk::{Disk, Machine};
 use ledger::{Charge, History, State};
+use publication::product::Properties;
 use publication::{Period, Publication, Row, about};
 use serde::Serialize;
 
@@ -20,7 +21,6 @@ use super::life::{Life, lives};
 use super::officers::{approval, check_appointed, sign};
 use super::reason::checked;
 use crate::publish;
-use crate::run::published::RESIDENTS;
 use crate::run::{Earlier, Outcome, Run};
 use error::{Error, Result};
 use planning::plan::PrivatePlan;
@@ -168,7 +168,7 @@ impl Run<'_> {
         }
         let since = self.residents_since(plan.period);
         let is_basis = |it: &Charge| {
-            it.subject == RESIDENTS
+            Properties::of(it.subject.name()).is_base_of_weights
                 && it.period.parse::<Period>().is_ok_and(|it| (since..=plan.period).contains(&it))
         };
         let Some((_, own)) = all.into_iter().find(|it| is_basis(&it.0)) else { return Ok(None) };

@@ -59,7 +59,8 @@ pub(super) fn tables(publication: &Publication, geography: &Geography) -> Vec<Mo
                 Measure::Minutes => "Minutes",
                 Measure::Rows if product.view == View::Trip => "Trips",
                 Measure::Rows
-                    if product.view == View::Routine || publication::is_footfall(product.name) =>
+                    if product.view == View::Routine
+                        || product.properties().counts_non_residents() =>
                 {
                     "People, seen or not"
                 }

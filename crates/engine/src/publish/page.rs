@@ -7,6 +7,7 @@ use ledger::{History, State};
 use privacy::{Budget, conversion};
 use publication::dimension::{DAY_TYPES, Dimension};
 use publication::grid::Grid;
+use publication::product::{People, Properties, RESIDENTS};
 use publication::{Manifest, MarginalRecord, Publication, Row, Share};
 use publication::{Measure, Ratio, Sheet};
 use reference::{Geography, Level, SiteList};
@@ -52,10 +53,10 @@ pub fn overview(title: &str, publications: &[Publication], account: Account<'_>)
     };
     let manifests: Vec<&Manifest> = publications.iter().map(|it| &it.manifest).collect();
     let geography = &*account.policy.geography;
-    let residents = tables("residents").map(|it| residents(it, geography));
-    let hourly = [("present_population", false), ("presence", true)].into_iter();
-    let hourly =
-        hourly.filter_map(|(name, is_of_phones)| Some(presence(tables(name)?, is_of_phones)));
+    let residents = tables(RESIDENTS).map(|it| residents(it, geography));
+    let hourly = ["present_population", "presence"].into_iter().filter_map(|name| {
+        Some(presence(tables(name)?, Properties::of(name).people == People::ActivePhones))
+    });
     let presence: Vec<Presence> = hourly.flatten().filter(|it| !it.cells.is_empty()).collect();
     let explorer = super::explorer::explorer(publications, geography, account.names);
     // Outlines lie under flows and rings.
@@ -167,7 +168,8 @@ fn about(manifests: &[&Manifest]) -> String {
         .iter()
         .map(|it| {
             let what = it.snapshot.split([' ', ',']).next().unwrap_or_default();
-            let what = if it.product == "presence" { "active phones" } else { what };
+            let what =
+                if it.properties().people == People::ActivePhones { "active phones" } else { what };
             it.days().map_or_else(|| what.to_owned(), |days| format!("{what}, {days}"))
         })
         .collect();

@@ -139,7 +139,7 @@ impl Weigher {
                     (parts.adults / weight.value + rest) / (parts.customers + rest)
                 };
                 // Each cell of the residents is fitted to the census already, so its parts would add only their noise.
-                let mixes = mixes.iter().filter(|_| plan.subject != "residents");
+                let mixes = mixes.iter().filter(|_| !plan.properties().is_base_of_weights);
                 let tilt: f64 = mixes.filter_map(|it| it.1.get(&labels)).map(tilt).product();
                 let most = f64::from(W_MAX);
                 let value = weight.value * tilt * if is_housed { 1.0 } else { self.housed };
@@ -289,7 +289,7 @@ impl<'plan> Work<'plan> {
         let base = home.or(at).or(from).or(to).unwrap_or_else(|| self.place(None));
         let (group, noise) = self.places.all[base].weight(cell.groups())?;
         let own = self.places.all[base].mass;
-        if self.plan.subject == "residents"
+        if self.plan.properties().is_base_of_weights
             && let Some(people) = row.people.map(Ratio::from)
         {
             // Where the cell and its sectors differ only by noise and fitting, they are the same customers, and stand for the same adults.

@@ -9,12 +9,12 @@ use error::{Code, Error, Kind, Result};
 use ledger::{History, State};
 use planning::policy::{Approval, Facts, Policy, ProductPolicy};
 use privacy::Budget;
+use publication::product::{Properties, RESIDENTS};
 use publication::{Period, View};
 use vault::instance::Instance;
 use vault::{Snapshot, Vault};
 
 use super::allocation_basis::{AllocationBasis, manifest, size};
-use super::published::RESIDENTS;
 use super::{Earlier, Series, grounded, left_for_products};
 
 /// The prices of a month, while its products are paid one after another. Nothing is charged.
@@ -66,7 +66,7 @@ impl<'own> MonthPrices<'own> {
     /// Whether the figures that this product publishes will change the prices of those after it.
     #[must_use]
     pub fn depend_on(&self, product: &str) -> bool {
-        self.awaits_size && product == RESIDENTS
+        self.awaits_size && Properties::of(product).is_base_of_weights
     }
 
     /// Why the month keeps no budget for a product, if it keeps none.

@@ -15,11 +15,11 @@ use error::{Code, Result};
 use ledger::disk::Machine;
 use ledger::{History, State};
 use planning::policy::{Known, Size};
+use publication::product::RESIDENTS;
 use publication::{Manifest, Period, Publication};
 use vault::instance::Instance;
 
 use super::Earlier;
-use super::published::RESIDENTS;
 use crate::publish;
 
 /// The months after which a basis is renewed, and for which a table that gave way is remembered.

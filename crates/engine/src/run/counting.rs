@@ -27,7 +27,6 @@ use vault::shelf::Shelf;
 use vault::workers::Workers;
 use vault::{Snapshot, Vault};
 
-use super::published::RESIDENTS;
 use super::weighers::Weighers;
 use super::{Run, allocation, incident};
 
@@ -145,7 +144,9 @@ impl Counter<'_> {
     /// Every population figure rests on the residents, so these also measure who consented.
     fn with_consent(&self, plan: &PrivatePlan, sealed: Sealed) -> Result<Sealed> {
         let has_consent = |columns: BTreeSet<String>| columns.contains("consent_vas");
-        if plan.subject == RESIDENTS && self.vault.attributes(plan.period).is_none_or(has_consent) {
+        if plan.properties().is_base_of_weights
+            && self.vault.attributes(plan.period).is_none_or(has_consent)
+        {
             return sealed.with_consent(self.vault, self.snapshot);
         }
         Ok(sealed)
@@ -154,7 +155,9 @@ impl Counter<'_> {
     fn count_or_take(&self, plan: &PrivatePlan, counting: Counting) -> Result<Option<Sealed>> {
         let (run, own) = (self.run, [(plan.clone(), Name::of(plan, self.key, counting)?)]);
         // The residents have more to count, and that too must end on a tick.
-        if let Some(sealed) = self.waiting(&own[0].1).filter(|_| plan.subject != RESIDENTS) {
+        if let Some(sealed) =
+            self.waiting(&own[0].1).filter(|_| !plan.properties().is_base_of_weights)
+        {
             return Ok(Some(sealed));
         }
         let workers = Workers::of(run.instance)?;

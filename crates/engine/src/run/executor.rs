@@ -27,7 +27,7 @@ use publication::{
 use super::allocation_basis::unless_lost;
 use super::calibration::Calibrated;
 use super::instalments::Growth;
-use super::published::{PublishedIndex, RESIDENTS};
+use super::published::PublishedIndex;
 use super::weighers::Weighers;
 use super::weights::Lack;
 use super::{Outcome, look_back, series};
@@ -150,7 +150,7 @@ impl Executor<'_> {
         look_back.iter().try_for_each(|it| self.afford_product(it))?;
         let is_private = request.subject.is_question();
         let (census, since) = self.census.take().unzip();
-        let since = since.filter(|_| plan.subject != RESIDENTS);
+        let since = since.filter(|_| !plan.properties().is_base_of_weights);
         let public = releases.with_file_name(RELEASES);
         let public =
             PublishedIndex { releases: if is_private { &public } else { releases }, ..index };
@@ -502,7 +502,7 @@ fn write_weighted(
         // A census says nothing of visitors from abroad.
         _ if plan.view == View::Inbound => return Ok((None, None)),
         (None, _) => return Ok((None, Some(Lack::Census.note()))),
-        (Some(census), _) if plan.subject == RESIDENTS => {
+        (Some(census), _) if plan.properties().is_base_of_weights => {
             Arc::new(Weigher::new(&plan.codes, sheet, manifest, census))
         }
         (_, None) => return Ok((None, Some(Lack::Residents(plan.period).note()))),

@@ -5,11 +5,11 @@ use ledger::History;
 use planning::policy::{Approval, Policy, PoolBasis};
 use publication::Period;
 use publication::pools::ReleasePools;
+use publication::product::RESIDENTS;
 use vault::instance::Instance;
 
 use super::Earlier;
 use super::allocation_basis::{AllocationBasis, unless_lost};
-use super::published::RESIDENTS;
 
 /// What the pools of a month follow from; none if the product has no pools in that month's `policy`.
 ///

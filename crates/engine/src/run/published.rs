@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 
 use ledger::disk::Disk;
 use ledger::{Charge, History, PlanHash, State};
+use publication::product::Properties;
 use publication::{Days, Period, Publication, View, about};
 
 use crate::publish;
@@ -22,9 +23,6 @@ pub(crate) struct PublishedIndex<'executor> {
 
 /// A published folder, and the digest of its manifest in the ledger.
 pub(crate) type Folder = (PathBuf, String);
-
-/// The product whose people the weights compare with the census.
-pub(crate) const RESIDENTS: &str = "residents";
 
 impl PublishedIndex<'_> {
     /// The release that answers the same plan.
@@ -114,7 +112,10 @@ impl PublishedIndex<'_> {
     /// The newest release of residents of a period from `since` to `until`.
     pub fn residents(&self, since: Period, until: Period) -> Option<Folder> {
         let periods = since.to_string()..=until.to_string();
-        self.folders(move |it| it.subject == RESIDENTS && periods.contains(&it.period)).last()
+        self.folders(move |it| {
+            Properties::of(it.subject.name()).is_base_of_weights && periods.contains(&it.period)
+        })
+        .last()
     }
 
     /// The releases of the plan's product in the calendar year of its period, the oldest first.

@@ -4,9 +4,10 @@ use error::Code;
 use ledger::disk::Machine;
 use publication::Period;
 use publication::dimension::Codes;
+use publication::product::RESIDENTS;
 
 use super::Run;
-use super::published::{PublishedIndex, RESIDENTS};
+use super::published::PublishedIndex;
 use crate::publish::{self, Weigher};
 use error::{Error, Result};
 use vault::Vault;

@@ -101,8 +101,9 @@ fn more_kept(instance: &Instance, policy: &Policy) -> Result<String> {
     let activity = " For each district and hour we also store a person's number of calls and texts, and the volume of data.";
     let is_active =
         Vault::open(instance)?.manifest().periods.values().any(|it| !it.activity.is_empty());
-    let kept =
-        [(policy.links_months, homes), (is_active || policy.product("activity").is_ok(), activity)];
+    let is_released =
+        policy.products.iter().any(|listed| listed.product.properties().sums_services);
+    let kept = [(policy.links_months, homes), (is_active || is_released, activity)];
     Ok(kept.into_iter().filter(|it| it.0).map(|it| it.1).collect())
 }
 

@@ -86,7 +86,7 @@ impl Headcount {
         let is_by = |dimension| family.rows.contains(&dimension);
         if plan.view == View::Routine && !plan.is_question() {
             Some(Self::Commuters { working_days: 21 })
-        } else if !plan.is_footfall() {
+        } else if !plan.properties().counts_non_residents() {
             None
         } else if is_by(Dimension::Dwell) {
             Some(Self::ByLength)

@@ -240,7 +240,7 @@ impl Derivation {
             View::StaySite => View::Stay,
             view => view,
         };
-        let form = if plan.is_footfall() {
+        let form = if plan.properties().counts_non_residents() {
             RowForm::Footfall
         } else if view == View::Present && !plan.names(Dimension::Day) {
             RowForm::AverageDay

@@ -127,7 +127,7 @@ fn laid_out(released: &Released, lists_hidden: bool) -> Sheet {
         outages: publication::Outages::default(),
         allowance: None,
     };
-    if plan.view == View::Present || plan.is_footfall() {
+    if plan.view == View::Present || plan.properties().counts_non_residents() {
         super::curves::smooth(&mut sheet);
     }
     sheet

@@ -260,7 +260,9 @@ impl PolicyFile {
         let wrong = |what: &str| {
             Error::policy(Code::P03, what).at(format!("{}: link_months", path.display()))
         };
-        match (file.link_months, file.products.contains_key("migration")) {
+        let mut listed =
+            crate::product::all().filter(|product| file.products.contains_key(product.name));
+        match (file.link_months, listed.any(|product| product.view.earlier_months() > 0)) {
             (Some(LINK_MONTHS), _) | (None, false) => Ok(file),
             (Some(_), _) => Err(wrong("months can be linked for 13 months, or not at all").allowed("link_months = 13")),
             (None, true) => Err(wrong(
@@ -476,7 +478,7 @@ impl FamilyPart {
         let has_average_day = matches!(product.view, View::Presence | View::Trip)
             && self.rows.contains(&Dimension::DayType)
             || product.view == View::Present
-            || publication::is_footfall(product.name) && !self.rows.contains(&Dimension::Day)
+            || product.properties().counts_non_residents() && !self.rows.contains(&Dimension::Day)
             || product.sums_visits();
         let bands = product.bands();
         let tables = self.tables.into_iter().map(|table| {
@@ -496,7 +498,7 @@ impl FamilyPart {
         });
         let (marginals, remainders) = (tables.collect::<Result<_>>()?, Vec::new());
         let mut family = Family { marginals, rows: self.rows, limit, quality, remainders };
-        if publication::is_footfall(product.name) {
+        if product.properties().counts_non_residents() {
             // A person may stand for more days than there are, so the days are no cap.
             unpriced::clip_average_days(&mut family);
         }
@@ -573,9 +575,7 @@ impl TablePart {
 fn may_sum(product: &Product, measure: Measure) -> bool {
     let (view, is_of_lists) = (product.view, product.rows.contains(&&[Dimension::List][..]));
     match measure {
-        _ if publication::is_footfall(product.name) || product.name == "commuting" => {
-            measure == Measure::Rows
-        }
+        _ if product.properties().rows_are_people() => measure == Measure::Rows,
         Measure::Rows => {
             view.is_weighted() || view.is_of_journeys() || product.sums_visits() || is_of_lists
         }

@@ -13,7 +13,8 @@ const HEAVY_WEIGHT: u64 = 4;
 
 /// The plan with the norms that so many loaded weekdays and free days allow.
 pub(super) fn limited(mut plan: PrivatePlan, days: [u32; 2]) -> PrivatePlan {
-    let (is_footfall, dayparts) = (plan.is_footfall(), plan.codes.dayparts());
+    let (of_non_residents, dayparts) =
+        (plan.properties().counts_non_residents(), plan.codes.dayparts());
     let [weekdays, free_days] = days.map(u64::from);
     let loaded = weekdays + free_days;
     for family in &mut plan.families {
@@ -30,7 +31,7 @@ pub(super) fn limited(mut plan: PrivatePlan, days: [u32; 2]) -> PrivatePlan {
             sum.most = match (plan.view, sum.measure) {
                 (View::Present, _) => Some(always_there),
                 (View::Routine, _) => Some(HEAVY_WEIGHT),
-                _ if !is_footfall => sum.most,
+                _ if !of_non_residents => sum.most,
                 _ if is_by(Dimension::Dwell) => Some(always_there + 4 * HEAVY_WEIGHT),
                 // Few non-residents come on more days than a worker.
                 (_, Measure::AverageDay) => Some(3 * always_there / 4 + 2 * HEAVY_WEIGHT),

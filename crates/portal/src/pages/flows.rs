@@ -8,6 +8,7 @@ use axum::Extension;
 use axum::response::Response;
 use error::Result;
 use publication::Manifest;
+use publication::product::Rows;
 
 use publication::dimension::Dimension;
 use publication::pools::is_pool;
@@ -194,19 +195,19 @@ fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
     let tab = |it: &Offer<'_>| {
         let query = [("kind", it.ends.0.name()), ("place", typed), ("month", visit.field("month"))];
         let link = address("/flows", query.into_iter().filter(|it| !it.1.is_empty()));
-        json!({ "product": it.release.product, "level": gazetteer.level(it.level), "link": link, "is_shown": it.ends == offer.ends })
+        json!({ "is_of_commuters": it.is_of_commuters(), "level": gazetteer.level(it.level), "link": link, "is_shown": it.ends == offer.ends })
     };
     let times = offer.slices.iter().map(|it| {
         let labels: Vec<Label> = it.at.iter().map(|(key, code)| shelf.label(*key, code)).collect();
         json!({ "code": it.code, "labels": labels })
     });
     let mut checked = None;
-    if offer.release.product == "trips" && focus.is_none() {
+    if offer.release.properties().rows == Rows::Trips && focus.is_none() {
         brief.panels.extend(checks::panels(shelf, offer.release)?);
         checked = checks::figures(shelf, &cut, &flows)?;
     }
     brief.values = json!({
-        "tabs": offers.iter().map(tab).collect::<Vec<_>>(), "kind": offer.ends.0, "product": offer.release.product,
+        "tabs": offers.iter().map(tab).collect::<Vec<_>>(), "kind": offer.ends.0, "is_of_commuters": offer.is_of_commuters(),
         "times": times.collect::<Vec<_>>(), "time": slice.code, "checks": checked, "place": typed,
         "focus": focus.map(|it| shelf.label(offer.ends.0, it)),
     });
@@ -220,9 +221,13 @@ impl Flow {
 }
 
 impl Offer<'_> {
+    fn is_of_commuters(&self) -> bool {
+        self.release.properties().rows == Rows::Commuters
+    }
+
     /// The section of the texts that names its measures.
     fn words(&self) -> &'static str {
-        if self.release.product == "commuting" { "commuters" } else { "flow" }
+        if self.is_of_commuters() { "commuters" } else { "flow" }
     }
 
     /// A row for each flow.

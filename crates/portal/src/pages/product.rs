@@ -5,6 +5,7 @@ use axum::extract::Path;
 use engine::run::Use;
 use error::Result;
 use publication::dimension::Dimension;
+use publication::product::People;
 use publication::{Manifest, Metrics};
 use query::{Current, Table};
 use reference::Level;
@@ -63,6 +64,8 @@ pub async fn show(Extension(visit): Visiting, Path(name): Path<String>) -> Answe
         });
         if !visit.field("metric").is_empty() {
             values["metrics"] = super::metrics::shown(visit, product, release)?;
+            values["is_of_customers"] =
+                json!(release.properties().people != People::SimsFromAbroad);
             return Ok(Some(Page::new("metrics.html", values)));
         }
         let mut tables = Vec::new();

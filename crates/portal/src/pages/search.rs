@@ -7,6 +7,7 @@ use axum::response::Response;
 use engine::run::Places;
 use error::Result;
 use publication::dimension::Dimension;
+use publication::product::{Properties, Rows};
 use reference::{Level, OwnZone};
 use serde_json::{Value, json};
 
@@ -33,7 +34,8 @@ fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
         let own = places.iter().filter(|it| it.0 == key).take(LISTED);
         own.map(|it| json!(shelf.label(key, &it.1))).collect()
     };
-    let has_web = shelf.source.products.iter().any(|it| it.product.contains("web"));
+    let has_web =
+        shelf.source.products.iter().any(|it| Properties::of(it.product).rows == Rows::Visits);
     let (sites, sees_sites) = (sites(shelf, q), has_web && partner.authority.is_none());
     let is_named =
         |category: &&String| has_web && plain(q).len() > 2 && plain(category).contains(&plain(q));

@@ -3,6 +3,7 @@
 use engine::run::Partner;
 use error::Result;
 use publication::dimension::Dimension;
+use publication::product::{People, Properties, Rows};
 use publication::{Manifest, SHARE_COLUMNS, View, Weighted};
 use query::{Current, Table};
 use serde::Serialize;
@@ -73,11 +74,10 @@ pub fn is_instant(product: &str) -> bool {
 
 /// The section of the texts that names a product's measures: `presence` counts active phones, and not who is there.
 pub fn words(product: &str) -> &'static str {
-    let view = planning::product::named(product).map(|it| it.view);
-    match view {
-        Ok(View::Presence) => "phones",
-        _ if publication::is_footfall(product) => "non_residents",
-        _ if product == "commuting" => "commuters",
+    match Properties::of(product) {
+        Properties { people: People::ActivePhones, .. } => "phones",
+        Properties { rows: Rows::NonResidents, .. } => "non_residents",
+        Properties { rows: Rows::Commuters, .. } => "commuters",
         _ => "measure",
     }
 }

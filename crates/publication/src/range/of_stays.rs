@@ -2,7 +2,6 @@
 
 use super::{Allowance, Scope};
 use crate::dimension::Dimension;
-use crate::inference::is_footfall;
 use crate::manifest::Manifest;
 
 impl Allowance {
@@ -14,7 +13,7 @@ impl Allowance {
         }
         let scope = match &manifest.question {
             Some(_) => Scope::Unknown,
-            None if is_footfall(&manifest.product) => Scope::NonResidents,
+            None if manifest.properties().counts_non_residents() => Scope::NonResidents,
             None => Scope::Everybody,
         };
         let small_places: &[Dimension] = if scope == Scope::Unknown || manifest.levels.is_empty() {

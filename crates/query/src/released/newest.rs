@@ -7,6 +7,7 @@ use ledger::disk::Machine;
 use planning::product;
 use publication::dimension::Dimension;
 use publication::pools::ReleasePools;
+use publication::product::Properties;
 use publication::scan::{Cells, Column};
 use publication::{Manifest, MarginalRecord, Period, Publication, View};
 
@@ -25,7 +26,7 @@ pub struct NewestTable {
 
 /// Whether a product counts the rows that a question about its view does. Footfall leaves out the stays of residents.
 pub fn counts_its_whole_view(product: &str) -> bool {
-    !publication::is_footfall(product)
+    !Properties::of(product).counts_non_residents()
 }
 
 impl Released {

@@ -173,7 +173,9 @@ fn repeated<'plan>(
     others: &[&'plan PrivatePlan],
 ) -> Vec<Repeated<'plan>> {
     let others = others.iter().filter(|it| {
-        it.view == plan.view && it.is_footfall() == plan.is_footfall() && it.subject != plan.subject
+        it.view == plan.view
+            && it.properties().counts_non_residents() == plan.properties().counts_non_residents()
+            && it.subject != plan.subject
     });
     let of_product = |other: &&'plan PrivatePlan| {
         let is_repeated = |own: &&Marginal| {

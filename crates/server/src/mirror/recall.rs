@@ -11,7 +11,7 @@ use std::fs::File;
 use std::time::Duration;
 
 use access::{Accounts, Agreement, Agreements, Use, User};
-use engine::run::{Frozen, OWN_PRODUCT, Partner, of_access, read_ledger};
+use engine::run::{Frozen, Partner, of_access, read_ledger};
 use engine::visibility::{has_areas, releases_under, visible_releases};
 use error::{Code, Error, Result};
 use query::{PeriodSources, product_of};
@@ -251,8 +251,11 @@ async fn keep_only(
             deleted += empty(work, &table.name).await?;
         } else if !stale.is_empty() {
             let mut delete = format!("DELETE FROM {} t WHERE period = ANY ($1)", table.name);
+            let declared =
+                planning::product::named(product).map(planning::product::Product::properties);
+            let has_own_releases = declared.is_ok_and(|properties| properties.has_own_releases);
             // A partner's own release shares its month with the public one, which has other zones.
-            if let Some(all) = by_release.filter(|_| product == OWN_PRODUCT && table.has("zone")) {
+            if let Some(all) = by_release.filter(|_| has_own_releases && table.has("zone")) {
                 delete += &format!(
                     " AND NOT EXISTS (SELECT FROM {} a WHERE (a.period, a.zone) = (t.period, t.zone) \
                      AND a.zone <> 'all' AND NOT a.superseded)",

@@ -51,17 +51,18 @@ pub(super) fn add(source: &Source<'_>, out: &mut Metrics) {
 fn derivations(plan: &PrivatePlan, family: &Family, table: &Marginal) -> Vec<Derivation> {
     let by = |it: Dimension| PrivatePlan::dimensions(family, table).contains(&it);
     let sums = |measure| table.sums.iter().any(|it| it.measure == measure);
-    if plan.is_footfall() {
+    let product = plan.properties();
+    if product.counts_non_residents() {
         // Its `rows` are people, so the metrics of stays do not apply.
         let weeks: Derivation = (&["weekly_footfall"], weekly_footfall);
         return Vec::from_iter((by(Dimension::Day) && sums(Measure::Rows)).then_some(weeks));
     }
-    let is_catchment = matches!(plan.subject.name(), "catchment" | "visitors") && table.rows;
+    let is_catchment = product.gives_catchment && table.rows;
     let by_home = is_catchment && table.by.iter().any(|it| it.is_home());
     let has_table =
         |rows, by: &[Dimension]| family.marginals.iter().any(|it| it.rows == rows && it.by == by);
     let has_total = family.rows == [Dimension::PresentIn] && has_table(true, &[]);
-    let is_total = has_total && table.rows && table.by.is_empty() && plan.subject == "visitors";
+    let is_total = has_total && table.rows && table.by.is_empty() && product.gives_unique_visitors;
     let all: [(bool, Derivation); 22] = [
         (by_home && plan.pools_of(table).is_some(), (&["catchment_share"], pooled_catchment)),
         (is_total, (&["unique_visitors"], visitors_of_total)),

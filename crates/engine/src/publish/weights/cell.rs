@@ -66,7 +66,10 @@ impl<'plan> Cell<'plan> {
                 }
                 _ => (key, labels),
             });
-        let non_residents = plan.is_footfall().then(|| (Dimension::Segment, STAYERS[1..].to_vec()));
+        let non_residents = plan
+            .properties()
+            .counts_non_residents()
+            .then(|| (Dimension::Segment, STAYERS[1..].to_vec()));
         Self { codes: &plan.codes, labels: filters.chain(non_residents).chain(own).collect() }
     }
 

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use privacy::{Delta, Floor, Rho};
 use publication::View;
+use publication::product::Properties;
 
 use super::Facts;
 use super::demand::{Demand, Setting, SumBound};
@@ -129,7 +130,7 @@ impl<'own> Market<'own> {
                 worth_of_sum: weight,
                 sums: &sums,
             });
-            let needs_sum = publication::is_footfall(name)
+            let needs_sum = own.product.properties().counts_non_residents()
                 || own.product.view == View::Routine
                 || limits.pooling.is_some();
             let main_sum = sums.first().copied().filter(|_| needs_sum);
@@ -157,7 +158,7 @@ impl<'own> Market<'own> {
     /// The price of a family's quality figures. Bounds are measured from all people together, so more of them need less.
     fn quality(&self, product: &str) -> f64 {
         // The first residents must measure consent even if the operator turns out to be small.
-        let may_be_small = product == "residents" && self.facts.size.is_none();
+        let may_be_small = Properties::of(product).is_base_of_weights && self.facts.size.is_none();
         let share = if may_be_small { 1.0 } else { 0.7 / self.setting.size.people.sqrt() };
         self.budget * share.clamp(0.000_2, 0.002_5)
     }

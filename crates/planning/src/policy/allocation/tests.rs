@@ -113,7 +113,7 @@ fn no_table_is_measured_for_two_products_whatever_the_size() {
             for (family, table) in tables(own) {
                 let dimensions = PrivatePlan::dimensions(family, table);
                 let frame = table.by.is_empty().then(|| known.clone());
-                let is_footfall = publication::is_footfall(own.product.name);
+                let is_footfall = own.product.properties().counts_non_residents();
                 // Profiles without age and gender keep their total beside the frequencies.
                 let is_total_of_profiles =
                     own.product.name == "footfall_profiles" && table.by.is_empty();

@@ -71,7 +71,7 @@ impl<'own> Gravity<'own> {
         let lacks_residents = basis
             .visitors
             .as_ref()
-            .is_some_and(|it| publication::is_footfall(&it.manifest.product));
+            .is_some_and(|it| it.manifest.properties().counts_non_residents());
         for (stayed, residents) in visitors.iter_mut().zip(&residents) {
             if *stayed <= 0.0 {
                 *stayed = VISITORS_EACH * residents;

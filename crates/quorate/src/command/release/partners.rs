@@ -5,6 +5,7 @@ use engine::run::{OWN_PRODUCT, Outcome, Partner, Party, Program, Run, of_access}
 use error::{Code, Error, Kind, Result};
 use planning::policy::Policy;
 use publication::Period;
+use publication::product::Properties;
 use vault::instance::Instance;
 
 use super::How;
@@ -19,7 +20,9 @@ pub(super) fn run(
     named: Option<(&str, &str)>,
     (period, how): (Period, How<'_>),
 ) -> Result<Vec<Outcome>> {
-    if let Some((_, product)) = named.filter(|it| it.1 != OWN_PRODUCT) {
+    if let Some((_, product)) =
+        named.filter(|(_, product)| !Properties::of(product).has_own_releases)
+    {
         return Err(Error::policy(
             Code::P03,
             format!("{product} is released for everybody, not for one partner"),
