@@ -1,4 +1,6 @@
 //! Every code that an error can have. docs/errors.md explains each, and a test checks that it does.
+//!
+//! The list is released, so it gains none: errors grow by their reasons (`reason.rs`).
 
 use std::fmt;
 

@@ -8,6 +8,7 @@ mod cause;
 mod code;
 mod condition;
 mod nearest;
+mod reason;
 
 use std::fmt;
 
@@ -15,6 +16,7 @@ use cause::Cause;
 pub use code::Code;
 pub use condition::Condition;
 pub use nearest::{choices, nearest, nearest_first};
+pub use reason::Reason;
 
 /// The result of everything that a user can cause.
 pub type Result<T, E = Error> = std::result::Result<T, E>;
@@ -45,6 +47,7 @@ pub struct Error {
     allowed: Option<Box<str>>,
     remedy: Option<Box<str>>,
     condition: Option<Condition>,
+    reason: Option<Reason>,
     cause: Cause,
 }
 
@@ -89,6 +92,7 @@ impl Error {
             allowed: None,
             remedy: None,
             condition: None,
+            reason: None,
             cause: Cause::default(),
         }
     }
@@ -128,17 +132,30 @@ impl Error {
         self
     }
 
-    /// Says which case of its code this is, if that is known.
+    /// Says which of PostgreSQL's conditions this is, if that is known.
     #[must_use]
     pub fn with_condition(mut self, condition: impl Into<Option<Condition>>) -> Self {
         self.condition = condition.into();
         self
     }
 
-    /// Which case of its code this is.
+    /// Which of PostgreSQL's conditions this is.
     #[must_use]
     pub const fn condition(&self) -> Option<Condition> {
         self.condition
+    }
+
+    /// Says which of its code's causes this is.
+    #[must_use]
+    pub fn with_reason(mut self, reason: impl Into<Option<Reason>>) -> Self {
+        self.reason = reason.into();
+        self
+    }
+
+    /// Which of its code's causes this is, if the code tells them apart.
+    #[must_use]
+    pub const fn reason(&self) -> Option<Reason> {
+        self.reason
     }
 
     /// The stable code, e.g. `I03`.
@@ -188,11 +205,15 @@ impl Error {
         self
     }
 
-    /// The parts by name, for machine-readable output.
+    /// The parts by name, for machine-readable output; `reason` only if it has one.
     #[must_use]
     pub fn to_json(&self) -> serde_json::Value {
-        serde_json::json!({ "error": { "code": self.code.as_str(), "what": self.what, "place": self.excerpt, "where": self.place,
-            "allowed": self.allowed, "do": self.remedy } })
+        let mut json = serde_json::json!({ "error": { "code": self.code.as_str(), "what": self.what, "place": self.excerpt, "where": self.place,
+            "allowed": self.allowed, "do": self.remedy } });
+        if let Some(reason) = self.reason {
+            json["error"]["reason"] = reason.as_str().into();
+        }
+        json
     }
 
     /// The wrong input (`I…`) or the fault of which another process wrote [`Self::to_json`].
@@ -205,7 +226,15 @@ impl Error {
         let kind = if code.as_str().starts_with('I') { Kind::Input } else { Kind::Fault };
         let (excerpt, place, allowed, remedy) =
             (part("place"), part("where"), part("allowed"), part("do"));
-        Some(Self { excerpt, place, allowed, remedy, ..Self::new(kind, code, part("what")?) })
+        let reason = json["error"]["reason"].as_str().and_then(Reason::named);
+        Some(Self {
+            excerpt,
+            place,
+            allowed,
+            remedy,
+            reason,
+            ..Self::new(kind, code, part("what")?)
+        })
     }
 }
 
@@ -258,6 +287,15 @@ mod tests {
     use std::io;
 
     use super::*;
+
+    #[test]
+    fn a_reason_is_in_the_json_of_an_error_that_has_one_and_is_read_back() {
+        let plain = Error::policy(Code::Q16, "no day is loaded");
+        assert_eq!(plain.to_json()["error"].get("reason"), None);
+        let json = plain.with_reason(Reason::NotLoaded).to_json();
+        assert_eq!(json["error"]["reason"], "not_loaded");
+        assert_eq!(Error::from_json(&json.to_string()).unwrap().reason(), Some(Reason::NotLoaded));
+    }
 
     #[test]
     fn a_fault_keeps_its_cause_and_says_the_same() {

@@ -218,11 +218,18 @@ fn ipc(schema: &Schema) -> Answered<Bytes> {
     Ok(bytes)
 }
 
-/// Converts one of our errors to a gRPC status: its text in the message, its code in the header `code`.
+/// Converts one of our errors to a gRPC status: its text in the message, its code and reason in headers.
 fn status(cause: &Error) -> Status {
-    let mut status = Status::new(statuses::of_error(cause).grpc, told(cause));
-    if let Ok(code) = cause.code().as_str().parse() {
-        status.metadata_mut().insert("code", code);
+    let status = Status::new(statuses::of_error(cause).grpc, told(cause));
+    let reason = cause.reason().filter(|_| cause.is_for_clients());
+    with_headers(status, cause.code().as_str(), reason.map(error::Reason::as_str))
+}
+
+fn with_headers(mut status: Status, code: &str, reason: Option<&str>) -> Status {
+    for (name, text) in [("code", Some(code)), ("reason", reason)] {
+        if let Some(value) = text.and_then(|text| text.parse().ok()) {
+            status.metadata_mut().insert(name, value);
+        }
     }
     status
 }
@@ -245,11 +252,7 @@ fn refused(cause: &Wrong) -> Status {
             text += &format!("\n{label}{own}");
         }
     }
-    let mut status = Status::new(statuses::of_sqlstate(&said.code).grpc, text);
-    if let Ok(code) = code.parse() {
-        status.metadata_mut().insert("code", code);
-    }
-    status
+    with_headers(Status::new(statuses::of_sqlstate(&said.code).grpc, text), code, part("reason"))
 }
 
 /// The message for a client; what failed, and where, goes only to the operator.
@@ -588,4 +591,21 @@ impl FlightSqlService for Answers {
     }
 
     async fn register_sql_info(&self, _: i32, _: &SqlInfo) {}
+}
+
+#[cfg(test)]
+mod tests {
+    use error::{Code, Reason};
+
+    use super::*;
+
+    #[test]
+    fn a_refusal_has_its_code_and_reason_in_headers_directly_and_through_postgresql() {
+        let cause = Error::policy(Code::Q16, "no day is loaded").with_reason(Reason::NotLoaded);
+        let said = pgwire::error::ErrorInfo::from(wrong::of_ours(&cause));
+        for status in [status(&cause), refused(&Wrong::Said(said.into()))] {
+            let header = |name: &str| status.metadata().get(name).unwrap().to_str().unwrap();
+            assert_eq!([header("code"), header("reason")], ["Q16", "not_loaded"]);
+        }
+    }
 }

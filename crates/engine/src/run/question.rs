@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use access::Use;
-use error::{Code, Error, Result};
+use error::{Code, Error, Reason, Result};
 use ledger::disk::Machine;
 use planning::plan::PrivatePlan;
 use planning::policy::{Expected, prior};
@@ -95,6 +95,7 @@ impl Run<'_> {
                     Code::Q16,
                     "days were loaded while the question waited, so it would cover other data",
                 )
+                .with_reason(Reason::ChangedWhileWaiting)
                 .remedy("ask it again; nothing was charged"));
             }
             zones::check_current(&pass, &snapshot)?;

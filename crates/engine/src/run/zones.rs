@@ -2,7 +2,7 @@
 //!
 //! A zone is removed only under the ledger's lock, and a question checks its zones under the same lock.
 
-use error::{Code, Error, Result};
+use error::{Code, Error, Reason, Result};
 use planning::plan::PrivatePlan;
 use publication::dimension;
 use reference::OwnZone;
@@ -21,5 +21,6 @@ pub(super) fn check_current(plan: &PrivatePlan, snapshot: &Snapshot) -> Result<(
         return Ok(());
     }
     Err(Error::policy(Code::Q16, "a zone was removed while the question waited")
+        .with_reason(Reason::ChangedWhileWaiting)
         .remedy("ask it again; nothing was charged"))
 }

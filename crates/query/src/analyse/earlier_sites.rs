@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use error::Code;
+use error::{Code, Reason};
 use publication::dimension::lists::MEMBERS_OF;
 
 use crate::analyse::question::Question;
@@ -21,6 +21,7 @@ pub fn fit(question: &mut Question, read_with: &Lists, of_month: &Lists) -> Resu
     }
     let refusal = |what: String| {
         Error::policy(Code::Q16, what)
+            .with_reason(Reason::OtherListOfSites)
             .allowed("months with one list of sites; `quorate sites list` shows when it changed")
             .remedy(
                 "ask about the months before and after the change separately; nothing was charged",

@@ -4,7 +4,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use error::Code;
+use error::{Code, Reason};
 use jiff::civil::Date;
 use privacy::Percent;
 use publication::dimension::Dimension;
@@ -96,6 +96,7 @@ pub fn check_loaded(question: &Question, snapshot: &Snapshot) -> Result<()> {
     let days = about.split_once(' ').map(|it| it.1.replace(' ', ", "));
     let what = format!("none of the requested days is loaded for `{view}`");
     Err(Error::policy(Code::Q16, what)
+        .with_reason(Reason::NotLoaded)
         .allowed(days.map_or_else(|| "none yet".to_owned(), |it| format!("days {it} of {period}")))
         .remedy(
             snapshot

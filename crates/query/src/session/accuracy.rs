@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::OnceLock;
 
 use engine::run::Use;
-use error::Code;
+use error::{Code, Reason};
 use pages::report::thousands;
 use planning::plan::PrivatePlan;
 use privacy::Rho;
@@ -188,6 +188,7 @@ impl QuerySession<'_> {
             if own.iter().all(|it| it.is_hopeless) && self.due(own[0])?.is_some() {
                 let least = thousands(threshold(&own[0].priced.plan)?);
                 return Err(Error::policy(Code::Q16, "no group of this question is expected to be published")
+                    .with_reason(Reason::GroupsTooSmall)
                     .allowed(format!("groups of about {least} people or more"))
                     .remedy("ask about larger groups or more days, or state an accuracy (quorate.within) to ask anyway; nothing was charged"));
             }

@@ -99,7 +99,9 @@ fn a_question_that_is_expected_to_publish_nothing_is_charged_only_with_a_stated_
     operator.in_session(|session| {
         let decision = session.decide(sql).unwrap();
         assert!(session.explain(&decision).unwrap().contains("no group is published"));
-        assert_eq!(session.answer(&decision).err().unwrap().code(), "Q16");
+        let refusal = session.answer(&decision).err().unwrap();
+        assert_eq!(refusal.code(), "Q16");
+        assert_eq!(refusal.reason(), Some(error::Reason::GroupsTooSmall));
         assert!(operator.run().history().unwrap().charges().is_empty());
         session.planner.within = "100".parse().ok();
         assert_eq!(session.answer(&session.decide(sql).unwrap()).unwrap().paid[0].shown, 2);

@@ -151,6 +151,9 @@ fn a_new_list_counts_from_the_next_month_and_changes_no_earlier_plan() {
             refusal.to_string().contains("was not on the list of sites in 2026-10"),
             "{refusal}"
         );
+        assert_eq!(refusal.reason(), Some(error::Reason::OtherListOfSites));
+        let unloaded = session.decide(&format!("{PEOPLE} WHERE day = DATE '2026-10-30'"));
+        assert_eq!(unloaded.err().unwrap().reason(), Some(error::Reason::NotLoaded));
         let trend = format!(
             "{PEOPLE} WHERE site = 'bbc.co.uk' AND day IN ('2026-10-05', '2026-11-05') GROUP BY day"
         );

@@ -139,5 +139,7 @@ fn a_release_has_the_zones_for_everybody_and_a_measured_zone_stays() {
         add(&operator, "home", HOME, 20.0, None);
         it.answer(&decision).map(drop)
     });
-    assert_eq!(late.unwrap_err().code(), "Q16");
+    let refusal = late.unwrap_err();
+    assert_eq!(refusal.code(), "Q16");
+    assert_eq!(refusal.reason(), Some(error::Reason::ChangedWhileWaiting));
 }

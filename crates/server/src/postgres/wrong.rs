@@ -21,6 +21,9 @@ pub enum Wrong {
     Unsupported(String),
 }
 
+/// The parts of an error that are lines of its detail, each after its name.
+const LABELS: [&str; 3] = ["where", "allowed", "reason"];
+
 /// An error of the product on this wire.
 pub fn of_ours(cause: &Error) -> PgWireError {
     let state = statuses::of_error(cause).sqlstate;
@@ -34,9 +37,9 @@ pub fn of_ours(cause: &Error) -> PgWireError {
     let part = |name: &str| parts["error"][name].as_str().map(str::to_owned);
     let what = part("what").unwrap_or_default();
     let mut info = info("ERROR", state, format!("{}: {what}", cause.code()));
-    let [place, allowed] = [("where", "where"), ("allowed", "allowed")]
-        .map(|(name, label)| part(name).map(|it| format!("{label}: {it}")));
-    let detail: Vec<String> = [part("place"), place, allowed].into_iter().flatten().collect();
+    let labelled =
+        LABELS.into_iter().filter_map(|label| Some(format!("{label}: {}", part(label)?)));
+    let detail: Vec<String> = part("place").into_iter().chain(labelled).collect();
     info.detail = Some(detail.join("\n")).filter(|it| !it.is_empty());
     info.hint = part("do");
     PgWireError::UserError(Box::new(info))
@@ -52,11 +55,19 @@ pub fn parts(said: &ErrorInfo) -> Value {
     let ours = said.message.split_once(": ").filter(|it| is_code(it.0));
     let (code, what) = ours.unwrap_or((&said.code, &said.message));
     let detail = said.detail.as_deref().unwrap_or_default();
-    let part = |label: &str| detail.lines().find_map(|it| it.strip_prefix(label));
-    let is_place = |it: &&str| !it.starts_with("where: ") && !it.starts_with("allowed: ");
+    let part = |label| detail.lines().find_map(|line| after_label(line, label));
+    let is_place = |line: &&str| LABELS.iter().all(|label| after_label(line, label).is_none());
     let place = detail.lines().filter(is_place).collect::<Vec<_>>().join("\n");
-    json!({ "code": code, "what": what, "place": Some(place).filter(|it| !it.is_empty()), "where": part("where: "),
-            "allowed": part("allowed: "), "do": said.hint })
+    let mut parts = json!({ "code": code, "what": what, "place": Some(place).filter(|it| !it.is_empty()),
+        "where": part("where"), "allowed": part("allowed"), "do": said.hint });
+    if let Some(reason) = part("reason") {
+        parts["reason"] = reason.into();
+    }
+    parts
+}
+
+fn after_label<'line>(line: &'line str, label: &str) -> Option<&'line str> {
+    line.strip_prefix(label)?.strip_prefix(": ")
 }
 
 /// An error of the product as a notice, or whatever else it is.
@@ -105,6 +116,10 @@ mod tests {
         let cause = cause.at("visit").allowed("fifty").remedy("ask for more");
         let told = parts(&ErrorInfo::from(of_ours(&cause)));
         assert_eq!(told, cause.to_json()["error"]);
+        let cause = cause.with_reason(::error::Reason::GroupsTooSmall);
+        let said = ErrorInfo::from(of_ours(&cause));
+        assert!(said.detail.as_ref().unwrap().ends_with("\nreason: groups_too_small"));
+        assert_eq!(parts(&said), cause.to_json()["error"]);
         let told = parts(&info("ERROR", "22012", "division by zero"));
         assert_eq!((&told["code"], &told["what"]), (&json!("22012"), &json!("division by zero")));
     }

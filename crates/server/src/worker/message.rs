@@ -10,7 +10,7 @@ use arrow::datatypes::{DataType, Field, Schema};
 use arrow::error::ArrowError;
 use arrow::ipc::reader::StreamReader;
 use arrow::ipc::writer::StreamWriter;
-use error::{Code, Condition, Error};
+use error::{Code, Condition, Error, Reason};
 use query::{Database, Values, rule};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
@@ -231,6 +231,7 @@ pub fn read_error(text: &[u8]) -> Error {
         None => Error::fault(Code::F03, what),
     };
     let error = error.with_condition(Condition::deserialize(&value["condition"]).ok());
+    let error = error.with_reason(part("reason").and_then(Reason::named));
     let error = part("place").into_iter().fold(error, Error::excerpt);
     let error = part("where").into_iter().fold(error, Error::at);
     let error = part("allowed").into_iter().fold(error, Error::allowed);
@@ -245,6 +246,7 @@ mod tests {
     fn errors_and_types_arrive_as_they_were_sent() {
         let refused = Error::policy(::error::Code::Q02, "there is no table `x`")
             .with_condition(Condition::UndefinedTable)
+            .with_reason(Reason::NotLoaded)
             .excerpt(" 1 | x")
             .at("here")
             .allowed("y")
