@@ -10,6 +10,7 @@ mod circles;
 #[cfg(test)]
 mod citations;
 mod clients;
+mod compatibility;
 mod crash;
 mod differential;
 mod dist;

@@ -1,8 +1,8 @@
 //! `cargo xtask recipes`: follows recipes of docs/recipes.md, to show that their lists of files are complete.
 //!
 //! Each file in `xtask/recipes` is a worked example of one recipe. A quick test checks that it applies and that it changes
-//! exactly the files that the recipe lists. This task applies all examples to a copy of the source, builds it, and runs
-//! what they add.
+//! exactly the files that the recipe lists. This task applies the examples to a copy of the source, and compiles the record
+//! of released Rust items after each. Then it builds the program, and runs what they add.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -12,6 +12,7 @@ use serde::Deserialize;
 
 use crate::Outcome;
 use crate::cargo::{cargo, plain, succeeds};
+use crate::compatibility::compile_record;
 use crate::mutants::copy_source;
 
 /// A worked example.
@@ -39,12 +40,16 @@ struct Edit {
 pub(crate) fn run(root: &Path) -> Outcome {
     let (examples, copy) = (examples(root)?, tempfile::tempdir()?);
     copy_source(root, copy.path())?;
-    for example in &examples {
-        example.apply(copy.path())?;
-    }
     // In a shared build folder, cargo would take the changed crates for those of the clone.
     let target = std::env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into());
     let target = root.join(target).join("recipes");
+    for example in &examples {
+        example.apply(copy.path())?;
+        compile_record(copy.path(), Some(&target)).map_err(|cause| {
+            format!("the recipe \"{}\" breaks a released item: {cause}", example.recipe)
+        })?;
+        println!("compatible: {}", example.recipe);
+    }
     // With a test and with xtask, as in the checks: other targets would build the libraries again.
     let build = ["build", "--locked", "--workspace", "--bins", "--test", "door"];
     succeeds(cargo(copy.path()).args(build).env("CARGO_TARGET_DIR", &target))?;
@@ -125,7 +130,8 @@ mod tests {
             let changed: BTreeSet<String> = example.edit.iter().map(as_listed).collect();
             assert_eq!(changed, listed, "{}", example.recipe);
             let most = match example.recipe.as_str() {
-                "A band" | "A level of places" | "A product" => 2,
+                "A band" | "A level of places" | "An attribute of a person" => 2,
+                "A product" => 3,
                 _ => 5,
             };
             let sources = changed.iter().filter(|it| it.contains("/src/"));

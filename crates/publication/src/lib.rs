@@ -4,6 +4,7 @@
 //! ([`Sheet`]), keyed by public code lists ([`dimension`]). The publisher fills these types, and a reader of a release
 //! needs nothing else. This crate never contains people's rows, noise or charges.
 
+mod additions;
 #[doc(hidden)]
 pub mod amounts;
 #[doc(hidden)]

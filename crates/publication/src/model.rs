@@ -1,8 +1,9 @@
 //! The model: every dimension, measure and view, declared once.
 //!
 //! Code lists, the layout of rows, the columns of SQL, the canonical form of a question, the checks of a policy and the
-//! reference pages derive from these three tables. A new line takes the next free number; existing lines keep their
-//! numbers and their order, because the hashes of stored plans depend on both. Recipes: docs/recipes.md.
+//! reference pages derive from these three tables. A new line takes the next free number and stands under
+//! `#[cfg(feature = "additions")]`. Existing lines keep their numbers and their order, because the hashes of stored plans
+//! depend on both. Recipes: docs/recipes.md.
 
 mod declare;
 mod facts;

@@ -2,12 +2,14 @@
 //!
 //! If it fails, a change broke docs/compatibility.md. Leave the generated files alone, and keep the item: re-export what
 //! moved, add a function beside one whose arguments must change, and put new fields or variants into a new type.
-//! `generator/generate.py` adds a release to the record.
+//! docs/recipes.md says how the model and the errors grow. `generator/generate.py` adds a release to the record.
 
 #![allow(warnings, clippy::all, reason = "generated code that is never called")]
 
-#[rustfmt::skip]
-mod released;
+// The promise is to programs that do not ask for additions. If ours does, `xtask/src/compatibility.rs` builds this alone.
+publication::without_additions! {
+    mod released;
+}
 
 /// A value of whichever type is wanted.
 const fn any<T>() -> T {

@@ -176,6 +176,7 @@ const STEPS: &[Step] = &[
         follows: Follows::Paths(&[
             "xtask/recipes",
             "docs/recipes.md",
+            "crates/publication/src/additions",
             "crates/publication/src/model",
             "crates/error/src",
         ]),

@@ -142,7 +142,7 @@ mod tests {
         segment: u8,
         days: &[u8],
     ) -> u64 {
-        let person = Person { token: 7, gender: 0, age_band: 0, sector: 0, unseen: unseen(spells) };
+        let person = Person { token: 7, unseen: unseen(spells), ..Person::FIRST };
         let mut seen = SeenInCell::default();
         for &day in days {
             seen.add(

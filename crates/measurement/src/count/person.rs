@@ -1,8 +1,11 @@
 //! The attributes of one person, as the count reads them. Proof: tally.md.
 
-use publication::dimension::Dimension;
+use publication::dimension::{ATTRIBUTES, Dimension, Field};
 use reference::Gender;
 use vault::people::Attributes;
+
+/// The position of the first attribute after gender and age band.
+const FIRST_ADDED: usize = 2;
 
 /// A person's attributes, as the vault stores them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -13,6 +16,8 @@ pub struct Person {
     pub gender: u8,
     /// Index of the age band, 255 when unknown.
     pub age_band: u8,
+    /// The same of each further attribute that the model declares.
+    pub added: [u8; ATTRIBUTES - FIRST_ADDED],
     /// Index of the home sector, or one beyond all sectors when none.
     pub sector: u32,
     /// How much of the person's days went unseen (`weighting::unseen`); 0 where rows are not weighted.
@@ -20,9 +25,14 @@ pub struct Person {
 }
 
 impl Person {
+    /// Somebody in the first bin of every attribute, of whom a test changes what it is about.
+    #[cfg(test)]
+    pub const FIRST: Self =
+        Self { token: 0, gender: 0, age_band: 0, added: [0; _], sector: 0, unseen: 0 };
+
     pub(super) const fn new(token: u32, known: Attributes) -> Self {
-        let (gender, age_band) = (known.get(Dimension::Gender), known.get(Dimension::AgeBand));
-        Self { token, gender, age_band, sector: known.sector, unseen: 0 }
+        let [gender, age_band, added @ ..] = known.bins;
+        Self { token, gender, age_band, added, sector: known.sector, unseen: 0 }
     }
 
     /// The person's position in the code list of `gender_plus`; gender X is assigned by the token's last bit.
@@ -39,7 +49,12 @@ impl Person {
             Dimension::GenderPlus => self.gender_plus(),
             Dimension::AgeBand => usize::from(self.age_band),
             home if home.is_home() => vault::sectors::position(self.sector),
-            _ => usize::MAX,
+            other => self.added_attribute(other).map_or(usize::MAX, usize::from),
         }
+    }
+
+    fn added_attribute(self, dimension: Dimension) -> Option<u8> {
+        let Field::Attribute(position) = dimension.field() else { return None };
+        self.added.get(position.checked_sub(FIRST_ADDED)?).copied()
     }
 }

@@ -233,13 +233,7 @@ fn clipped_people_are_printed_below_their_base_and_shared_as_they_were_measured(
     let heavy: Vec<u32> = (0..60).collect();
     for at in 0..10_000_u32 {
         let gender = u8::from(at % 2 == 1);
-        let person = Person {
-            token: at.wrapping_mul(0x9E37_79B9),
-            gender,
-            age_band: 0,
-            sector: 0,
-            unseen: 0,
-        };
+        let person = Person { token: at.wrapping_mul(0x9E37_79B9), gender, ..Person::FIRST };
         let rows: &[u32] = match at {
             0..4_000 => &heavy,
             4_000..8_000 => &[0],
@@ -288,8 +282,7 @@ fn held(plan: &PrivatePlan) -> f64 {
                 truth[*it] += 1;
             }
             let token = u32::try_from(at).unwrap().wrapping_mul(0x9E37_79B9);
-            let person =
-                Person { token, gender: u8::from(at % 2 == 1), age_band: 0, sector: 0, unseen: 0 };
+            let person = Person { token, gender: u8::from(at % 2 == 1), ..Person::FIRST };
             let rows: Vec<u64> = rows.iter().map(|it| u64::try_from(*it).unwrap()).collect();
             tally.add(person, &rows.iter().copied());
         }
@@ -327,13 +320,7 @@ fn women_have_more_sites() -> (PrivatePlan, Sealed) {
     let mut tally = Tally::new(TallySpec::of(&plan).unwrap(), key).unwrap();
     for at in 0..12_000_u32 {
         let (gender, sites) = if at < 3_000 { (0, 12) } else { (1, 8) };
-        let person = Person {
-            token: at.wrapping_mul(0x9E37_79B9),
-            gender,
-            age_band: 0,
-            sector: 0,
-            unseen: 0,
-        };
+        let person = Person { token: at.wrapping_mul(0x9E37_79B9), gender, ..Person::FIRST };
         tally.add(person, &(0..sites).map(|it: u32| u64::from((at + it) % 30)));
     }
     (plan, Sealed::of_counters(tally.into_counters()))

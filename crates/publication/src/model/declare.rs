@@ -3,22 +3,24 @@
 /// Makes an enum from lines `Variant = number, "name", facts;`.
 ///
 /// The order of the lines is that of `ALL`. The numbers give the order of `Ord`, and both are part of the hashes of plans.
+/// A `#[cfg(…)]` below the comment of a line applies to all that is made from it.
 macro_rules! declare {
-    ($(#[$about:meta])* $kind:ident: $type:ty { $($(#[$doc:meta])* $variant:ident = $number:literal, $name:literal, $facts:expr;)* }) => {
+    ($(#[$about:meta])* $kind:ident: $type:ty { $($(#[doc = $doc:literal])* $(#[cfg($gate:meta)])? $variant:ident = $number:literal, $name:literal, $facts:expr;)* }) => {
         $(#[$about])*
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, serde::Serialize, serde::Deserialize)]
+        #[cfg_attr(feature = "additions", non_exhaustive)]
         pub enum $kind {
-            $($(#[$doc])* #[serde(rename = $name)] $variant = $number,)*
+            $($(#[doc = $doc])* $(#[cfg($gate)])? #[serde(rename = $name)] $variant = $number,)*
         }
 
         impl $kind {
             /// All, in the order in which hashes, files and catalogs name them.
-            pub const ALL: [Self; [$($name),*].len()] = [$(Self::$variant),*];
+            pub const ALL: [Self; [$($(#[cfg($gate)])? $name),*].len()] = [$($(#[cfg($gate)])? Self::$variant),*];
 
             /// The name in files, plans and SQL.
             #[must_use]
             pub const fn name(self) -> &'static str {
-                match self { $(Self::$variant => $name,)* }
+                match self { $($(#[cfg($gate)])? Self::$variant => $name,)* }
             }
 
             /// The one of that name.
@@ -31,19 +33,49 @@ macro_rules! declare {
             #[inline]
             #[must_use]
             pub const fn number(self) -> usize {
-                match self { $(Self::$variant => $number,)* }
+                match self { $($(#[cfg($gate)])? Self::$variant => $number,)* }
             }
 
             /// What is declared of it.
             #[inline]
             #[must_use]
             pub const fn facts(self) -> &'static $type {
-                match self { $(Self::$variant => &const { $facts },)* }
+                match self { $($(#[cfg($gate)])? Self::$variant => &const { $facts },)* }
             }
         }
 
-        const _: () = assert!($($number < $kind::ALL.len())&&*, "take the next free number");
+        $($(#[cfg($gate)])? const _: () = assert!($number < $kind::ALL.len(), "take the next free number");)*
     };
 }
 
 pub(super) use declare;
+
+#[cfg(test)]
+mod tests {
+    declare! {
+        /// A table with a line that this build has, and one that it lacks.
+        Colour: char {
+            /// Released.
+            Red = 0, "red", 'r';
+            /// Added, and off.
+            #[cfg(not(test))]
+            Green = 2, "green", 'g';
+            /// Added, and on.
+            #[cfg(test)]
+            Blue = 1, "blue", 'b';
+        }
+    }
+
+    #[test]
+    fn a_line_under_a_condition_is_declared_whole_or_not_at_all() {
+        // This match is exhaustive without the line that is off.
+        let number = |colour| match colour {
+            Colour::Red => 0,
+            Colour::Blue => 1,
+        };
+        assert_eq!(Colour::ALL.map(Colour::number), Colour::ALL.map(number));
+        assert_eq!(Colour::named("blue").map(Colour::facts), Some(&'b'));
+        assert_eq!(Colour::named("green"), None);
+        assert!(serde_json::from_str::<Colour>("\"green\"").is_err());
+    }
+}

@@ -1,13 +1,14 @@
 //! The graph of levels: each is declared once here, with its names and the levels that contain it.
 //!
 //! A level is a role, which every geography fills with zones of its own ([`super::Levels`]). Plans and their hashes
-//! name the role.
+//! name the role. A new level stands under `#[cfg(feature = "additions")]` (docs/recipes.md).
 
 use std::fmt;
 use std::str::FromStr;
 
 /// How fine a zone is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[cfg_attr(feature = "additions", non_exhaustive)]
 pub enum Level {
     /// The finest: where people live.
     Sector,

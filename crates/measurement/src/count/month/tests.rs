@@ -105,8 +105,7 @@ fn derived(
 /// The rows of a person with an address at mast `home`, whose days begin on Thursday, 1 October, or on `first`.
 fn rows_from(first: i8, view: View, home: u16, days: &[&str]) -> Vec<u64> {
     let days: Vec<Vec<StayRow>> = days.iter().map(|it| segments(it)).collect();
-    let person =
-        Person { token: 7, gender: 0, age_band: 0, sector: sector(home).into(), unseen: 0 };
+    let person = Person { token: 7, sector: sector(home).into(), ..Person::FIRST };
     derived(&ground((first..).take(days.len())), view, person, &days).0
 }
 
@@ -281,7 +280,7 @@ fn trips_among(kilometres: impl Fn(f64) -> f64, day: &str) -> usize {
     let moved =
         masts.map(|(at, mast)| Mast { lon: kilometres(f64::from(at)) / 111.19, ..mast.clone() });
     ground.network = Arc::new(Network::new(moved.collect()));
-    let person = Person { token: 7, gender: 0, age_band: 0, sector: sector(0).into(), unseen: 0 };
+    let person = Person { token: 7, sector: sector(0).into(), ..Person::FIRST };
     derived(&Arc::new(ground), View::Trip, person, &[segments(day)]).0.len()
 }
 
@@ -309,7 +308,7 @@ fn footfall_has_the_full_hours_of_workers_and_visitors() {
     let (ground, mut found) = (ground(1..2), Vec::new());
     let deriver = Derivation { view: View::Stay, form: RowForm::Footfall, zones: Zones::default() }
         .on(&ground);
-    let person = Person { token: 7, gender: 0, age_band: 0, sector: sector(0).into(), unseen: 0 };
+    let person = Person { token: 7, sector: sector(0).into(), ..Person::FIRST };
     let day = segments("0:00-7:30@0 >7:40-7:50@3 8:00-11:00@6 11:20-11:50@9 12:20-24:00@0");
     Month::new(ground).of(person, &[&day]).append(&deriver, &[], &mut found);
     let hours: Vec<_> = found.into_iter().map(|row| (mast(row, 22), time(row).1)).collect();
@@ -321,7 +320,7 @@ fn departures_are_drawn_within_the_silence_and_stays_fill_the_rest_of_the_day() 
     let (mut month, day) = (Month::new(ground(1..2)), segments("0:00-5:00@0 12:00-24:00@6"));
     let mut hours = [0; 24];
     for token in 0..1_000 {
-        let person = Person { token, gender: 0, age_band: 0, sector: sector(0).into(), unseen: 0 };
+        let person = Person { token, sector: sector(0).into(), ..Person::FIRST };
         let days = [&day[..]];
         let mut lived = month.of(person, &days);
         let ([&[trip], stays], _) = lived.trips_and_stays(false) else { panic!("one trip") };
@@ -341,7 +340,7 @@ fn nobody_is_placed_more_than_three_days_from_a_sighting_and_no_trip_crosses_suc
         rows(View::Present, 0, &month).into_iter().step_by(24).map(|it| time(it).0).collect();
     assert_eq!(days, [1, 2, 3, 4, 5, 6, 7, 12, 13, 14, 15, 16, 17, 18]);
     let days = ["0:00-24:00@0", "0:00-24:00@6"].map(segments);
-    let person = Person { token: 7, gender: 0, age_band: 0, sector: sector(0).into(), unseen: 0 };
+    let person = Person { token: 7, sector: sector(0).into(), ..Person::FIRST };
     let trips =
         |loaded: [i8; 2]| derived(&ground(loaded.into_iter()), View::Trip, person, &days).0.len();
     assert_eq!([[1, 2], [1, 3]].map(trips), [1, 0]);
@@ -394,8 +393,7 @@ fn a_mast_that_was_shut_later_changes_no_row() {
             for row in &mut day {
                 row.spells = Some(8);
             }
-            let person =
-                Person { token: 7, gender: 0, age_band: 0, sector: sector(0).into(), unseen: 0 };
+            let person = Person { token: 7, sector: sector(0).into(), ..Person::FIRST };
             derived(&ground(1..2), view, person, &[day]).0
         });
         assert_eq!(with, without, "{view:?}");
@@ -421,7 +419,7 @@ fn a_ring_is_the_distance_from_the_address_to_the_middle_of_the_district() {
     let ring = |home: &str| {
         let sector = land.sector_index(home).unwrap_or(NO_SECTOR).into();
         let day = segments("10:00-11:00@0");
-        let person = Person { token: 7, gender: 0, age_band: 0, sector, unseen: 0 };
+        let person = Person { token: 7, sector, ..Person::FIRST };
         part(derived(&ground(3..4), View::Stay, person, &[day]).0[0], D::HomeDistance)
     };
     // Mast 0 is in AB10, in Aberdeen: Stonehaven is 20 km from there, and Manchester 400.
@@ -437,7 +435,7 @@ fn kilometres_are_those_between_the_masts() {
         form: RowForm::Kilometres,
         ground: (*ground).clone(),
     };
-    let person = Person { token: 7, gender: 0, age_band: 0, sector: sector(0).into(), unseen: 0 };
+    let person = Person { token: 7, sector: sector(0).into(), ..Person::FIRST };
     let day = segments(COMMUTE);
     Month::new(ground).of(person, &[&day]).append(&deriver, &[], &mut found);
     assert_eq!(found.iter().map(|it| it & 0x7ff).collect::<Vec<_>>(), [12, 6, 18]);
@@ -460,7 +458,7 @@ fn present(day: u8, runs: &[(std::ops::RangeInclusive<u8>, u16)]) -> Vec<u64> {
 
 #[test]
 fn the_present_population_has_the_segment_of_its_district() {
-    let person = Person { token: 7, gender: 0, age_band: 0, sector: sector(0).into(), unseen: 0 };
+    let person = Person { token: 7, sector: sector(0).into(), ..Person::FIRST };
     let (found, _) = derived(&ground(1..2), View::Present, person, &[segments(COMMUTE)]);
     assert_eq!([3, 12, 18, 22].map(|hour| part(found[hour], D::Segment)), [0, 1, 2, 0]);
 }
@@ -511,10 +509,8 @@ fn a_zone_has_a_row_for_each_time_in_it_and_zones_may_overlap() {
     let members = members.into_iter().map(|(mast, zones)| (sector(mast).into(), zones)).collect();
     let mut ground = Arc::into_inner(ground(1..2)).unwrap();
     ground.zones = Zones([Some(members), None]);
-    let (ground, person) = (
-        Arc::new(ground),
-        Person { token: 7, gender: 0, age_band: 0, sector: sector(0).into(), unseen: 0 },
-    );
+    let (ground, person) =
+        (Arc::new(ground), Person { token: 7, sector: sector(0).into(), ..Person::FIRST });
     let day = segments(&COMMUTE.replace("19:00-24:00@0", "18:50-19:25@12 19:50-24:00@0"));
     let rows = |view| derived(&ground, view, person, std::slice::from_ref(&day)).0;
     let time_in = |hour, minutes, values: [u16; 4]| {
@@ -580,7 +576,7 @@ fn a_journey_abroad_ends_at_home_or_after_three_silent_days() {
 
 #[test]
 fn a_day_of_an_earlier_format_has_spells_estimated_from_its_segments() {
-    let person = Person { token: 7, gender: 0, age_band: 0, sector: sector(0).into(), unseen: 0 };
+    let person = Person { token: 7, sector: sector(0).into(), ..Person::FIRST };
     let seen = |day: &[StayRow]| derived(&ground(1..2), View::Trip, person, &[day.to_vec()]).1;
     // Three segments begin by day, two of them within a spell. A quarter of the day is covered.
     let mut day = segments("?3:00-3:10@0 ?8:00-8:10@4 ?8:20-8:30@8 12:00-16:00@8");
@@ -602,7 +598,7 @@ fn silent_hours_of_an_average_day_follow_the_days_that_were_seen() {
         ("0:00-18:00@0 23:00-24:00@0", "0:00-18:00@0 19:30-20:30@6 23:00-24:00@0");
     // Monday to Saturday; Friday is spent abroad.
     let days = [AT_HOME, silent, at_match, silent, "*0:00-24:00@208", silent].map(segments);
-    let person = Person { token: 7, gender: 0, age_band: 0, sector: sector(0).into(), unseen: 0 };
+    let person = Person { token: 7, sector: sector(0).into(), ..Person::FIRST };
     let mut rows = Vec::new();
     Month::new(ground).of(person, &days.each_ref().map(Vec::as_slice)).append(
         &deriver,

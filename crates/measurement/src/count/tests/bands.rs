@@ -31,10 +31,7 @@ fn counters(spec: &TallySpec, people: &[&[Stay]]) -> Counters {
     };
     let mut tally = Tally::new(spec.clone(), BoundingKey::from_bytes(KEY)).unwrap();
     for (token, stays) in (0..).zip(people) {
-        tally.add(
-            Person { token, gender: 0, age_band: 0, sector: 0, unseen: 0 },
-            &stays.iter().map(row),
-        );
+        tally.add(Person { token, ..Person::FIRST }, &stays.iter().map(row));
     }
     tally.into_counters()
 }

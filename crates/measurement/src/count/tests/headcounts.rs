@@ -21,13 +21,7 @@ fn footfall(visitors: u32) -> (u64, u64) {
     let mut tally =
         Tally::new(TallySpec::of(&plan).unwrap(), BoundingKey::from_bytes([7; 16])).unwrap();
     for (token, day) in (0..visitors).zip((0..31_u8).cycle()) {
-        let person = Person {
-            token,
-            gender: 0,
-            age_band: 0,
-            sector: 0,
-            unseen: 2 * weighting::UNSEEN_UNITS,
-        };
+        let person = Person { token, unseen: 2 * weighting::UNSEEN_UNITS, ..Person::FIRST };
         let row = DerivedRow::default().with(Dimension::Day, day).with(Dimension::Segment, VISITOR);
         tally.add(person, &[row.pack(); 3].into_iter());
     }

@@ -127,7 +127,7 @@ fn counts_of(
                     gender,
                     age_band,
                     sector: sector.into(),
-                    unseen: 0,
+                    ..Person::FIRST
                 };
                 tally.add(person, &rows.iter().copied().map(u64::from));
             }

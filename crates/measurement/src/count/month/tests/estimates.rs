@@ -5,7 +5,7 @@ use crate::count::headcount::{Headcount, SeenInCell};
 use crate::count::weighting::{WEIGHT_UNITS, prior_weight_of_trip, unseen};
 
 fn resident(token: u32) -> Person {
-    Person { token, gender: 0, age_band: 0, sector: sector(0).into(), unseen: unseen(7.5) }
+    Person { token, sector: sector(0).into(), unseen: unseen(7.5), ..Person::FIRST }
 }
 
 /// The rows of somebody who lives at mast 0.

@@ -1,0 +1,41 @@
+//! How `Dimension`, `Measure`, `View` and `Level` grow, although programs may match them exhaustively.
+//!
+//! A new variant stands under `#[cfg(feature = "additions")]`. A program that does not ask for this feature has the enums
+//! as they were released; one that does has them `non_exhaustive`, with all variants. No library asks for it.
+//!
+//! Open successors of the enums would not do: 50 released types hold one of them in a public field or variant, and each
+//! would need a successor too, as would the 500 functions and constants that name these.
+//!
+//! Other crates use the macros below in place of features of their own, which could disagree with this one.
+
+/// Keeps its statements or items only in a build with additions. Code that names an added variant stands in it.
+#[cfg(feature = "additions")]
+#[doc(hidden)]
+#[macro_export]
+macro_rules! with_additions {
+    ($($code:tt)*) => { $($code)* };
+}
+
+/// Keeps its statements or items only in a build with additions. Code that names an added variant stands in it.
+#[cfg(not(feature = "additions"))]
+#[doc(hidden)]
+#[macro_export]
+macro_rules! with_additions {
+    ($($code:tt)*) => {};
+}
+
+/// Keeps its statements or items only in a build with the released enums.
+#[cfg(feature = "additions")]
+#[doc(hidden)]
+#[macro_export]
+macro_rules! without_additions {
+    ($($code:tt)*) => {};
+}
+
+/// Keeps its statements or items only in a build with the released enums.
+#[cfg(not(feature = "additions"))]
+#[doc(hidden)]
+#[macro_export]
+macro_rules! without_additions {
+    ($($code:tt)*) => { $($code)* };
+}
