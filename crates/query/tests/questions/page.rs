@@ -5,8 +5,7 @@
 use std::fmt::Write;
 use std::path::Path;
 
-use query::rule::ALL;
-use query::{QuerySession, view};
+use query::{QuerySession, rule, view};
 
 use super::wire::rows;
 use super::world::Operator;
@@ -153,7 +152,7 @@ fn page(session: &QuerySession<'_>) -> String {
     let lines = session.answer(&explained).unwrap().rows;
     let lines: Vec<String> = lines.iter().flat_map(rows).flatten().collect();
     let _ = writeln!(page, "{}\n{RULES}", block(&lines.join("\n")));
-    for rule in ALL {
+    for rule in rule::all() {
         let _ = writeln!(page, "### {}: {}\n\n{}\n", rule.code, rule.title, rule.why);
         let _ =
             writeln!(page, "{}", block(&format!("{}  -- refused\n{}", rule.refused, rule.instead)));
@@ -180,7 +179,7 @@ fn the_page_says_what_the_planner_says() {
 #[test]
 fn every_rule_refuses_its_example_and_accepts_what_it_says_instead() {
     Operator::fresh().in_session(|session| {
-        for rule in ALL {
+        for rule in rule::all() {
             let code = session.decide(rule.refused).err().map(|it| it.code().as_str());
             assert_eq!(code, Some(rule.code.as_str()), "{}", rule.refused);
             if let Err(refusal) = session.decide(rule.instead) {
