@@ -47,25 +47,7 @@ pub(super) fn tables(publication: &Publication, geography: &Geography) -> Vec<Mo
         Movement {
             title: format!("{}: {}", words(product.name), rows[0].level.replace('_', " ")),
             keys: keys.iter().map(|it| heading(it.1)).collect(),
-            counted: counts.map(|at| match sheet.measures[at] {
-                Measure::AverageDay => "Average day",
-                Measure::Kilometres => "Kilometres",
-                Measure::Observed => "Observed",
-                Measure::Nights => "Nights",
-                Measure::Calls => "Calls",
-                Measure::Texts => "Texts",
-                Measure::Megabytes => "Megabytes",
-                Measure::Rows if product.view.is_of_journeys() => "Journeys",
-                Measure::Minutes => "Minutes",
-                Measure::Rows if product.view == View::Trip => "Trips",
-                Measure::Rows
-                    if product.view == View::Routine
-                        || product.properties().counts_non_residents() =>
-                {
-                    "People, seen or not"
-                }
-                Measure::Rows => "Stays",
-            }),
+            counted: counts.map(|at| heading_of_measure(product, sheet.measures[at])),
             quality: publication.manifest.quality_line(),
             cells: rows.iter().filter_map(cell).collect(),
             measured: publication
@@ -90,5 +72,32 @@ fn heading(dimension: Dimension) -> String {
         Dimension::Mcc => "Mobile country code".to_owned(),
         home if home.is_home() => "Home".to_owned(),
         other => words(other.name().trim_end_matches("_lad")),
+    }
+}
+
+/// The headings of the measures that mean the same in every product.
+const HEADINGS: [(Measure, &str); 8] = [
+    (Measure::AverageDay, "Average day"),
+    (Measure::Kilometres, "Kilometres"),
+    (Measure::Observed, "Observed"),
+    (Measure::Nights, "Nights"),
+    (Measure::Calls, "Calls"),
+    (Measure::Texts, "Texts"),
+    (Measure::Megabytes, "Megabytes"),
+    (Measure::Minutes, "Minutes"),
+];
+
+fn heading_of_measure(product: &Product, measure: Measure) -> &'static str {
+    if measure != Measure::Rows {
+        let listed = HEADINGS.iter().find(|(listed, _)| *listed == measure);
+        return listed.map_or(measure.name(), |(_, heading)| heading);
+    }
+    match product.view {
+        view if view.is_of_journeys() => "Journeys",
+        View::Trip => "Trips",
+        view if view == View::Routine || product.properties().counts_non_residents() => {
+            "People, seen or not"
+        }
+        _ => "Stays",
     }
 }

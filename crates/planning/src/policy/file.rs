@@ -481,7 +481,7 @@ impl FamilyPart {
             || product.properties().counts_non_residents() && !self.rows.contains(&Dimension::Day)
             || product.sums_visits();
         let bands = product.bands();
-        let tables = self.tables.into_iter().map(|table| {
+        let tables = self.tables.into_iter().map(|mut table| {
             if let Some(other) = table.by.iter().find(|it| !it.partitions_people() && !bands.contains(it)) {
                 let bands: String = bands.iter().flat_map(|it| ["; ", it.name()]).collect();
                 let of_people: Vec<&str> = View::Subscriber.dimensions().map(Dimension::name).collect();
@@ -524,19 +524,26 @@ impl FamilyPart {
 }
 
 impl TablePart {
+    /// The key that holds the price of each measure, in the order of columns.
+    fn prices(&mut self) -> Vec<(Measure, &mut Option<Rho>)> {
+        vec![
+            (Measure::Rows, &mut self.rows_rho),
+            (Measure::Minutes, &mut self.minutes_rho),
+            (Measure::AverageDay, &mut self.average_day_rho),
+            (Measure::Kilometres, &mut self.kilometres_rho),
+            (Measure::Nights, &mut self.nights_rho),
+            (Measure::Calls, &mut self.calls_rho),
+            (Measure::Texts, &mut self.texts_rho),
+            (Measure::Megabytes, &mut self.megabytes_rho),
+            (Measure::Observed, &mut self.observed_rho),
+        ]
+    }
+
     /// The sums that it pays for, in the order of columns.
-    fn sums(&self, path: &Path, product: &Product) -> Result<Vec<Sum>> {
-        let price = |measure| match measure {
-            Measure::Rows => self.rows_rho,
-            Measure::Minutes => self.minutes_rho,
-            Measure::AverageDay => self.average_day_rho,
-            Measure::Kilometres => self.kilometres_rho,
-            Measure::Nights => self.nights_rho,
-            Measure::Calls => self.calls_rho,
-            Measure::Texts => self.texts_rho,
-            Measure::Megabytes => self.megabytes_rho,
-            Measure::Observed => self.observed_rho,
-        };
+    fn sums(&mut self, path: &Path, product: &Product) -> Result<Vec<Sum>> {
+        let stated =
+            self.prices().into_iter().filter_map(|(measure, rho)| Some((measure, (*rho)?)));
+        let priced: Vec<(Measure, Rho)> = stated.collect();
         let sum = |(measure, rho)| {
             if measure == Measure::AverageDay {
                 // As many days as a month may have of each kind, until it is known how many were loaded.
@@ -556,8 +563,7 @@ impl TablePart {
             let most = Some(DAYS_MAX * product.view.most_a_day(measure));
             Ok(Sum { measure, cap: None, most, rho, days: None })
         };
-        let priced = Measure::ALL.into_iter().filter_map(|it| Some((it, price(it)?)));
-        let mut sums = priced.map(sum).collect::<Result<Vec<Sum>>>()?;
+        let mut sums = priced.into_iter().map(sum).collect::<Result<Vec<Sum>>>()?;
         if product.view == View::Trip
             && let Some(at) = sums.iter().position(|it| it.days.is_some())
         {
@@ -633,5 +639,11 @@ mod tests {
             &two("", own),
             Err("table `area` has its own rho, although the product has one"),
         );
+    }
+
+    #[test]
+    fn every_measure_has_a_key_for_its_price_in_the_order_of_columns() {
+        let mut table: TablePart = toml::from_str("name = 'all'").unwrap();
+        assert!(table.prices().into_iter().map(|(measure, _)| measure).eq(Measure::ALL));
     }
 }

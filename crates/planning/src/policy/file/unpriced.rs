@@ -161,32 +161,17 @@ impl FamilyPart {
         self.delta = Delta::from_atto(1).ok();
         self.quality_rho = price.filter(|_| self.quality != Some(false));
         for table in &mut self.tables {
-            let is_priced = Measure::ALL.into_iter().any(|it| table.price_of(it).is_some());
+            let is_priced = table.prices().iter().any(|(_, stated)| stated.is_some());
             if is_priced || table.other_rho.is_some() || table.weight.is_some() {
                 return Err(mixed(path));
             }
             (table.rho, table.other_rho) = (price, price.filter(|_| table.other));
-            for measure in table.measures.clone() {
-                *table.price_of(measure) = price;
+            let measures = table.measures.clone();
+            for (measure, stated) in table.prices() {
+                *stated = price.filter(|_| measures.contains(&measure));
             }
         }
         Ok(())
-    }
-}
-
-impl TablePart {
-    const fn price_of(&mut self, measure: Measure) -> &mut Option<Rho> {
-        match measure {
-            Measure::Rows => &mut self.rows_rho,
-            Measure::Minutes => &mut self.minutes_rho,
-            Measure::AverageDay => &mut self.average_day_rho,
-            Measure::Kilometres => &mut self.kilometres_rho,
-            Measure::Nights => &mut self.nights_rho,
-            Measure::Calls => &mut self.calls_rho,
-            Measure::Texts => &mut self.texts_rho,
-            Measure::Megabytes => &mut self.megabytes_rho,
-            Measure::Observed => &mut self.observed_rho,
-        }
     }
 }
 
