@@ -1,29 +1,60 @@
-//! Shapefiles and KML. The files of a Shapefile follow each other, with `|next|` between them.
+//! Shapefiles, KML, GeoJSON, well-known text, and coordinate systems.
+//!
+//! The files of a Shapefile are the parts of an input: `.shp`, `.dbf`, `.shx` and `.cpg`.
 
 #![no_main]
 
 use libfuzzer_sys::fuzz_target;
 
-#[path = "../../crates/ingest/src/readers/shapes/dbase.rs"]
-mod dbase;
-#[path = "../../crates/ingest/src/readers/shapes/kml.rs"]
-mod kml;
-#[path = "../../crates/ingest/src/readers/shapes/record.rs"]
-mod record;
-#[path = "../../crates/ingest/src/readers/shapes/shapefile.rs"]
-mod shapefile;
+#[path = "shared/parts.rs"]
+mod parts;
 
-const NEXT: &[u8] = b"|next|";
+#[path = "../../crates/ingest/src/record"]
+mod record {
+    pub mod crs;
+}
+
+#[path = "../../crates/ingest/src/readers/shapes"]
+mod shapes {
+    mod dbase;
+    pub mod geojson_limits;
+    pub mod kml;
+    mod record;
+    pub mod shapefile;
+    pub mod simple;
+
+    /// Stands in for the type of `shapes.rs`, which opens files.
+    #[derive(Default)]
+    struct Features {
+        all: Vec<record::Feature>,
+    }
+}
+
+use record::crs::Crs;
+use shapes::{geojson_limits, kml, shapefile, simple};
+
+const CORNERS_MAX: usize = 1_000;
 
 fuzz_target!(|data: &[u8]| {
     drop(kml::read(data));
-    let mut start = 0;
-    let mut files = memchr::memmem::find_iter(data, NEXT).chain([data.len()]).map(|end| {
-        let own = &data[start..end];
-        start = end + NEXT.len();
-        own
-    });
+    drop(simple::wkt(data));
+    // As in a load, the parser gets only what is within the limits.
+    if geojson_limits::check(data, CORNERS_MAX).is_ok() {
+        drop(simple::geojson(data));
+    }
+    let mut files = parts::split(data).into_iter();
     let shp = files.next().unwrap_or_default();
     let (dbf, shx, cpg) = (files.next(), files.next(), files.next());
     drop(shapefile::read(shapefile::Files { shp, shx, dbf, cpg }));
+    if let Some([system, geometry]) = parts::texts(data).as_deref() {
+        in_degrees(system, geometry);
+    }
 });
+
+/// A coordinate system, as a code or as a `.prj` has it, and a geometry in that system.
+fn in_degrees(system: &str, geometry: &str) {
+    let Ok(system) = system.parse::<Crs>() else { return };
+    let place = system.degrees((400_000.0, 300_000.0));
+    assert!(place.is_none_or(|(lon, lat)| lon.is_finite() && lat.is_finite()));
+    drop(system.text_in_degrees(geometry));
+}

@@ -1,7 +1,6 @@
 //! Delimited text, logs, JSON lines, workbooks, and the footers of Parquet.
 
 #![no_main]
-#![expect(dead_code, reason = "a load uses more of these modules")]
 
 use std::io::{BufRead, BufReader, Cursor};
 use std::sync::Arc;
@@ -25,6 +24,8 @@ mod layout;
 mod listing;
 #[path = "../../crates/ingest/src/mapping/csv_options.rs"]
 mod mapping;
+#[path = "shared/panics.rs"]
+mod panics;
 #[path = "../../crates/ingest/src/readers/rows/spaced.rs"]
 mod spaced;
 // A file that is named by `path` would look for its own modules beside itself.
@@ -61,8 +62,12 @@ fn rows(text: impl BufRead, options: &CsvOptions) {
     rows.for_each(drop);
 }
 
-// What calamine stops over is caught in `workbook.rs`; any other panic ends the run.
-fuzz_target!(init: std::panic::set_hook(Box::new(|_| {})), |data: &[u8]| {
+// A panic of calamine is caught in `workbook.rs`.
+fuzz_target!(init: panics::allow_catching(), |data: &[u8]| {
+    panics::report_uncaught(|| in_every_format(data));
+});
+
+fn in_every_format(data: &[u8]) {
     let found = layout::detect(&String::from_utf8_lossy(data), &|it| it.len() % 3);
     for options in [found, CsvOptions { delimiter: ' ', footer: 1, ..found }] {
         if let Ok(text) = spaced::without_blanks(Box::new(Cursor::new(data.to_vec())), &options) {
@@ -77,4 +82,4 @@ fuzz_target!(init: std::panic::set_hook(Box::new(|_| {})), |data: &[u8]| {
     }
     let _ = depth::is_too_deep(data);
     drop(workbook::Workbook::open(data).and_then(|mut it| it.text(None, '.')));
-});
+}

@@ -4,20 +4,26 @@
 //! (`fuzz/`), without DataFusion's engine. Inputs that reach something new stay beside the build; a crash ends the
 //! task, and its input is named.
 
+use std::collections::BTreeSet;
 use std::fs::{self, DirEntry};
 use std::io;
 use std::path::{Path, PathBuf};
 
+use toml::{Table, Value};
+
 use crate::Outcome;
 use crate::cargo::{cargo, plain, target_folder};
 
-/// What may be fuzzed, and whether its inputs are text.
-const TARGETS: [(&str, bool); 5] = [
+/// What may be fuzzed, and whether its inputs are SQL. `docs/design/testing.md` says what each reads.
+const TARGETS: [(&str, bool); 8] = [
     ("packets", false),
     ("bodies", false),
     ("statements", true),
     ("shapes", false),
     ("tables", false),
+    ("values", false),
+    ("releases", false),
+    ("proofs", false),
 ];
 
 /// Coverage instrumentation, as cargo-fuzz sets it up without a sanitizer.
@@ -30,7 +36,7 @@ const KEPT_MOST: usize = 300;
 
 #[derive(clap::Args)]
 pub(crate) struct Arguments {
-    /// Only these: packets, bodies, statements, shapes, tables.
+    /// Only these: packets, bodies, statements, shapes, tables, values, releases, proofs.
     targets: Vec<String>,
     /// For how long each.
     #[arg(long, default_value_t = 60)]
@@ -44,15 +50,11 @@ pub(crate) fn run(arguments: &Arguments, root: &Path) -> Outcome {
     let target = target_folder(root).join("fuzz");
     // Named, so that build scripts are built without it.
     let host = "x86_64-unknown-linux-gnu";
-    if let Some(unknown) =
-        arguments.targets.iter().find(|it| TARGETS.iter().all(|own| own.0 != **it))
-    {
-        return Err(format!(
-            "nothing to fuzz is called `{unknown}`: packets, bodies, statements, shapes, tables are"
-        )
-        .into());
+    let names = TARGETS.map(|(name, _)| name);
+    if let Some(unknown) = arguments.targets.iter().find(|name| !names.contains(&name.as_str())) {
+        return Err(format!("`{unknown}` is not a target; allowed: {}", names.join(", ")).into());
     }
-    for (name, is_text) in TARGETS {
+    for (name, is_sql) in TARGETS {
         if !arguments.targets.is_empty() && !arguments.targets.iter().any(|it| it == name) {
             continue;
         }
@@ -77,7 +79,7 @@ pub(crate) fn run(arguments: &Arguments, root: &Path) -> Outcome {
             "-print_final_stats=1",
         ]);
         fuzzer.arg(format!("-artifact_prefix={}/", target.display()));
-        if is_text {
+        if is_sql {
             fuzzer.args(["-only_ascii=1", "-max_len=4096"]);
             fuzzer.arg(format!("-dict={}", root.join("fuzz/statements.dict").display()));
         }
@@ -111,25 +113,155 @@ pub(crate) fn run(arguments: &Arguments, root: &Path) -> Outcome {
     Ok(())
 }
 
-/// The targets whose own file, or a file that they are built from, `is_changed` by the start of its path.
+/// The targets that are built from something that `is_changed`, by the start of its path.
 pub(crate) fn targets_of(
     root: &Path,
     is_changed: &dyn Fn(&str) -> bool,
 ) -> io::Result<Vec<String>> {
     let mut names = Vec::new();
     for (name, _) in TARGETS {
-        let file = format!("fuzz/src/{name}.rs");
-        let source = fs::read_to_string(root.join(&file))?;
-        let mut included = source
-            .lines()
-            .filter_map(|line| line.split("#[path = \"../../").nth(1)?.split('"').next());
-        if is_changed(&file) || included.any(is_changed) {
+        if sources(root, name)?.iter().any(|start| is_changed(start)) {
             names.push(name.to_owned());
         }
     }
     Ok(names)
 }
 
+/// The starts of the paths that a target is built from: its file, the modules that it includes, and our crates.
+fn sources(root: &Path, target: &str) -> io::Result<Vec<String>> {
+    let file = format!("fuzz/src/{target}.rs");
+    let mut starts = included_modules(&fs::read_to_string(root.join(&file))?);
+    starts.extend(crates_of(root, target)?.iter().map(|name| format!("crates/{name}/src/")));
+    starts.push(file);
+    Ok(starts)
+}
+
+/// The modules that a target includes by `#[path]`: a file, or those that it declares inside a folder.
+///
+/// Each is named without `.rs`, so that it is also the start of the paths of its submodules.
+fn included_modules(source: &str) -> Vec<String> {
+    let (mut modules, mut folder) = (Vec::new(), None);
+    for line in source.lines() {
+        if let Some(path) =
+            line.strip_prefix("#[path = \"").and_then(|rest| rest.strip_suffix("\"]"))
+        {
+            let path = path
+                .strip_prefix("../../")
+                .map_or_else(|| format!("fuzz/src/{path}"), str::to_owned);
+            match path.strip_suffix(".rs") {
+                Some(module) => modules.push(module.to_owned()),
+                None => folder = Some(path),
+            }
+        } else if line == "}" {
+            folder = None;
+        } else if let Some(folder) = &folder {
+            let declared = line.trim().trim_start_matches("pub ").strip_prefix("mod ");
+            let name = declared.and_then(|rest| rest.strip_suffix(';'));
+            modules.extend(name.map(|name| format!("{folder}/{name}")));
+        }
+    }
+    modules
+}
+
+/// The crates of `crates/` that a target's feature turns on, and those that they depend on.
+///
+/// Every manifest calls such a dependency by the name of its folder.
+fn crates_of(root: &Path, target: &str) -> io::Result<BTreeSet<String>> {
+    let fuzz = manifest(&root.join("fuzz"))?;
+    let feature = fuzz.get("features").and_then(|features| features.get(target)?.as_array());
+    let turned_on =
+        feature.into_iter().flatten().filter_map(|entry| entry.as_str()?.strip_prefix("dep:"));
+    let mut unvisited: Vec<String> = turned_on.map(str::to_owned).collect();
+    let mut crates = BTreeSet::new();
+    while let Some(name) = unvisited.pop() {
+        let folder = root.join("crates").join(&name);
+        if folder.is_dir() && crates.insert(name) {
+            let manifest = manifest(&folder)?;
+            let dependencies = manifest.get("dependencies").and_then(Value::as_table);
+            unvisited.extend(dependencies.into_iter().flat_map(Table::keys).cloned());
+        }
+    }
+    Ok(crates)
+}
+
+fn manifest(folder: &Path) -> io::Result<Table> {
+    fs::read_to_string(folder.join("Cargo.toml"))?.parse().map_err(io::Error::other)
+}
+
 fn size(file: &DirEntry) -> u64 {
     file.metadata().map_or(0, |it| it.len())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::root;
+
+    /// The value of `key` in each table of an array, such as `[[bin]]`.
+    fn each(manifest: &Table, array: &str, key: &str) -> Vec<String> {
+        let tables = manifest[array].as_array().unwrap();
+        tables.iter().map(|table| table[key].as_str().unwrap().to_owned()).collect()
+    }
+
+    #[test]
+    fn every_target_is_run_compiled_by_the_check_seeded_and_described() {
+        let fuzz = manifest(&root().join("fuzz")).unwrap();
+        let names = each(&fuzz, "bin", "name");
+        assert_eq!(names, TARGETS.map(|(name, _)| name), "fuzz/Cargo.toml against TARGETS");
+
+        let compiled =
+            each(&manifest(&root().join("xtask/standalone")).unwrap(), "example", "path");
+        let page = fs::read_to_string(root().join("docs/design/testing.md")).unwrap();
+        for (name, path) in names.iter().zip(each(&fuzz, "bin", "path")) {
+            assert_eq!(path, format!("src/{name}.rs"));
+            assert!(
+                compiled.contains(&format!("../../fuzz/{path}")),
+                "xtask/standalone lacks {name}"
+            );
+            assert!(page.contains(&format!("| `{name}` |")), "testing.md lacks {name}");
+            let seeds = fs::read_dir(root().join("fuzz/corpus").join(name));
+            assert!(seeds.is_ok_and(|seeds| seeds.count() > 0), "fuzz/corpus lacks {name}");
+        }
+    }
+
+    #[test]
+    fn a_change_needs_the_targets_that_are_built_from_it() {
+        let needed = |file: &str| targets_of(&root(), &|start| file.starts_with(start)).unwrap();
+        for (file, targets) in [
+            ("fuzz/src/packets.rs", &["packets"][..]),
+            ("fuzz/src/shared/digests.rs", &["releases", "proofs"]),
+            ("crates/server/src/postgres/messages.rs", &["packets"]),
+            // Of a folder, only the modules that a target declares, with their submodules.
+            ("crates/ingest/src/record/crs.rs", &["shapes"]),
+            ("crates/ingest/src/record/calendar.rs", &[]),
+            ("crates/ingest/src/readers/rows/workbook/parts.rs", &["tables"]),
+            ("crates/register/src/release/floor.rs", &["proofs"]),
+            // `releases` has this crate only through `publication`.
+            ("crates/reference/src/label.rs", &["values", "releases"]),
+            ("crates/ledger/src/lib.rs", &[]),
+        ] {
+            assert_eq!(needed(file), targets, "{file}");
+        }
+    }
+
+    /// The lock file of `fuzz/` is apart, so a library could be fuzzed in another version than is shipped.
+    #[test]
+    fn the_targets_have_the_versions_of_the_workspace() {
+        let packages = |path: &str| -> BTreeSet<(String, String)> {
+            let lock: Table = fs::read_to_string(root().join(path)).unwrap().parse().unwrap();
+            each(&lock, "package", "name")
+                .into_iter()
+                .zip(each(&lock, "package", "version"))
+                .collect()
+        };
+        let shipped = packages("Cargo.lock");
+        for (name, version) in packages("fuzz/Cargo.lock").difference(&shipped) {
+            // `fuzz/datafusion` stands in for the library of that name.
+            let is_shipped = name != "datafusion" && shipped.iter().any(|(other, _)| other == name);
+            assert!(
+                !is_shipped,
+                "fuzz/Cargo.lock has {name} {version}; copy Cargo.lock over it, and run `cargo fetch` in fuzz/"
+            );
+        }
+    }
 }
