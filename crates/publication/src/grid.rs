@@ -70,7 +70,17 @@ impl Grid {
             return Ok(None);
         }
         let bytes = manifest.file(read, folder, Self::FILE)?;
-        serde_json::from_slice(&bytes).map_err(|_| changed(folder, Self::FILE))
+        let grid = serde_json::from_slice::<Option<Self>>(&bytes).ok();
+        let grid = grid.filter(|grid| grid.as_ref().is_none_or(Self::can_number_its_cells));
+        grid.ok_or_else(|| changed(folder, Self::FILE))
+    }
+
+    /// Whether each cell has a number that fits a `usize`, as in any grid that was published.
+    fn can_number_its_cells(&self) -> bool {
+        self.tables.values().all(|table| {
+            let mut lengths = table.by.iter().map(|key| self.codes(*key).len().max(1));
+            lengths.try_fold(1, usize::checked_mul).is_some()
+        })
     }
 
     /// The file.
@@ -234,4 +244,24 @@ impl Grid {
 
 fn texts(labels: &[Word]) -> Vec<&str> {
     labels.iter().map(Word::as_str).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_table_with_more_cells_than_can_be_numbered_is_no_grid() {
+        let by_days = |times: usize| {
+            let by = vec![Dimension::Day; times];
+            let table = GridTable { by, other: Vec::new(), outages: Vec::new() };
+            Grid {
+                codes: [(Dimension::Day, vec!["1".to_owned(), "2".to_owned()])].into(),
+                missing: BTreeMap::new(),
+                tables: [("days".to_owned(), table)].into(),
+            }
+        };
+        assert!(by_days(20).can_number_its_cells());
+        assert!(!by_days(64).can_number_its_cells());
+    }
 }

@@ -4,6 +4,7 @@
 //! is declared and public, and does not depend on any row.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 
 use crate::dimension::Dimension;
 use crate::period::Period;
@@ -72,23 +73,23 @@ impl Days {
     #[must_use]
     pub fn of(snapshot: &str, period: &str) -> Option<Self> {
         let (_, days) = about(snapshot).split_once(' ')?;
-        let count = |span: &str| {
-            let (first, last) = span.split_once('-').unwrap_or((span, span));
-            Some(last.parse::<usize>().ok()?.checked_sub(first.parse().ok()?)? + 1)
-        };
-        let loaded = days.split(' ').map(count).sum::<Option<usize>>()?;
+        let loaded =
+            days.split(' ').map(|span| Some(positions_of(span)?.len())).sum::<Option<usize>>()?;
         let of = period.parse::<Period>().ok()?.days().count();
         Some(Self { loaded, of, which: days.replace(' ', ", ") })
     }
 
     /// The positions of the loaded days in the period, from 0 and ascending.
     pub fn positions(&self) -> impl Iterator<Item = usize> {
-        let span = |span: &str| {
-            let (first, last) = span.split_once('-').unwrap_or((span, span));
-            Some(first.parse::<usize>().ok()?.checked_sub(1)?..last.parse().ok()?)
-        };
-        self.which.split(", ").filter_map(span).flatten()
+        self.which.split(", ").filter_map(positions_of).flatten()
     }
+}
+
+/// The positions, from 0, of the days `9` or `1-7`. Days are short numbers, so no text makes a span endless.
+fn positions_of(span: &str) -> Option<Range<usize>> {
+    let (first, last) = span.split_once('-').unwrap_or((span, span));
+    let day = |text: &str| text.parse::<u16>().ok().map(usize::from);
+    Some(day(first)?.checked_sub(1)?..day(last)?).filter(|positions| !positions.is_empty())
 }
 
 impl std::fmt::Display for Days {
@@ -113,5 +114,8 @@ mod tests {
         assert_eq!(printed("web 5, measurement 2").unwrap(), "1 of 31 days (5)");
         assert_eq!(printed("web 1-31").unwrap(), "all 31 days");
         assert_eq!(printed("people"), None);
+        for no_days in ["web 0-18446744073709551615", "web 1-18446744073709551615", "web 9-2"] {
+            assert_eq!(printed(no_days), None);
+        }
     }
 }

@@ -95,7 +95,8 @@ impl Features {
     /// `I90` when it cannot be read.
     pub fn of_text(text: &str) -> Result<Self> {
         let parsed = match text.trim_start().chars().next() {
-            Some('{') => simple::geojson(text.as_bytes()),
+            Some('{') => geojson_limits::check(text.as_bytes(), usize::MAX)
+                .and_then(|()| simple::geojson(text.as_bytes())),
             Some('<') => kml::read(text.as_bytes()).map(|it| (it, None)),
             _ => simple::wkt(text.as_bytes()),
         };

@@ -191,6 +191,8 @@ fn deep_curved_and_huge_files_are_refused() {
     }
     fs::write(folder.path().join("z.json"), "{\"geometries\":[".repeat(100_000)).unwrap();
     assert!(error("z.json").contains("nested more than 128"));
+    let pasted = Features::of_text(&"{\"geometries\":[".repeat(100_000));
+    assert!(pasted.unwrap_err().to_string().contains("nested more than 128"));
     fs::File::create(folder.path().join("z.kml")).unwrap().set_len(1_000_000_001).unwrap();
     assert!(error("z.kml").contains("larger than 1 GB"));
 }
