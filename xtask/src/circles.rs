@@ -139,11 +139,12 @@ fn against_order(files: &BTreeMap<Module, Paths>, stages: &[&str]) -> BTreeSet<S
     };
     let mut wrong = BTreeSet::new();
     for (from, paths) in files.iter().filter(|(from, _)| rank(from).is_some()) {
-        for to in paths.iter().filter_map(|(path, _)| home(files, from, path)) {
+        // `crate` alone is a visibility.
+        for (path, _) in paths.iter().filter(|(path, _)| path.len() > 1) {
+            let Some(to) = home(files, from, path) else { continue };
             // The root offers the last stage's items, so a path through it leads forward too.
-            let is_through_root = to.is_empty();
-            if is_through_root || rank(&to) > rank(from) {
-                wrong.insert(format!("{} imports crate::{}", from.join("/"), to.join("::")));
+            if to.is_empty() || rank(&to) > rank(from) {
+                wrong.insert(format!("{} imports {}", from.join("/"), path.join("::")));
             }
         }
     }
@@ -159,7 +160,7 @@ fn an_import_of_a_later_stage_is_found() {
         (name.split_terminator('/').map(str::to_owned).collect(), found)
     });
     let wrong = against_order(&files.into(), &["read", "seal"]);
-    assert_eq!(wrong, ["read imports crate::seal".to_owned()].into());
+    assert_eq!(wrong, ["read imports crate::seal::Day".to_owned()].into());
 }
 
 #[test]
