@@ -21,9 +21,10 @@ pub(super) fn linting(root: &Path) -> Command {
     if env::var_os("RUSTC_WRAPPER").is_none() {
         cargo.env("RUSTC_WRAPPER", root.join(".ci/rustc"));
     }
-    // Calls are inlined only within a unit, so one unit runs the tests soonest. After an edit, only changed units compile.
+    // Calls are inlined only within a unit, so one unit runs the tests soonest. After an edit, only changed units compile,
+    // and the fewer of them were merged, the less that is.
     let is_built_once = env::var_os("CARGO_INCREMENTAL").is_some_and(|setting| setting == "0");
-    cargo.env("CARGO_PROFILE_DEV_CODEGEN_UNITS", if is_built_once { "1" } else { "64" });
+    cargo.env("CARGO_PROFILE_DEV_CODEGEN_UNITS", if is_built_once { "1" } else { "256" });
     cargo
 }
 
