@@ -61,45 +61,34 @@ const NEVER: [(&str, &str); 24] = [
     ("server", "quorate-backup quorate-ingest quorate-simulator quorate-formats quorate-twin"),
 ];
 
-/// The dependencies of one of our packages, without the package itself.
-fn below(package: &str, edges: &str) -> Vec<String> {
-    let package = format!("quorate-{package}");
+/// The dependencies of some of our packages, without these themselves.
+fn below(packages: &[&str], edges: &str) -> Vec<String> {
+    let packages: Vec<String> = packages.iter().map(|name| format!("quorate-{name}")).collect();
     let tree = cargo(&crate::root())
-        .args([
-            "tree",
-            "--package",
-            &package,
-            "--edges",
-            edges,
-            "--prefix",
-            "none",
-            "--format",
-            "{p}",
-        ])
+        .args(["tree", "--edges", edges, "--prefix", "none", "--format", "{p}"])
+        .args(packages.iter().flat_map(|package| ["--package", package]))
         .output()
         .unwrap();
     let text = String::from_utf8(tree.stdout).unwrap();
     assert!(
-        tree.status.success() && text.starts_with(&package),
-        "`cargo tree` of {package} failed"
+        tree.status.success() && text.starts_with("quorate-"),
+        "`cargo tree` of {packages:?} failed"
     );
     let names = text.lines().filter_map(|it| it.split(' ').next());
-    names.filter(|it| *it != package).map(str::to_owned).collect()
+    names.map(str::to_owned).filter(|name| !packages.contains(name)).collect()
 }
 
 #[test]
 fn who_works_on_a_quick_crate_compiles_no_datafusion() {
-    for package in QUICK {
-        let heavy =
-            below(package, "normal,build,dev").into_iter().find(|it| it.starts_with("datafusion"));
-        assert_eq!(heavy, None, "{package} and its tests");
-    }
+    let all = below(&QUICK, "normal,build,dev");
+    let heavy = all.iter().find(|name| name.starts_with("datafusion"));
+    assert_eq!(heavy, None, "`cargo tree --invert` shows which of {QUICK:?} needs it");
 }
 
 #[test]
 fn no_crate_stands_on_what_it_must_never_import() {
     for (package, never) in NEVER {
-        let all = below(package, "normal");
+        let all = below(&[package], "normal");
         for wall in never.split(' ') {
             let is = |it: &&String| *it == wall || wall.ends_with('-') && it.starts_with(wall);
             assert_eq!(all.iter().find(is), None, "below {package}");

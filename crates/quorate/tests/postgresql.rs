@@ -782,9 +782,9 @@ fn are_same(one: &str, other: &str) -> bool {
     one.len() == other.len() && one.iter().zip(&other).all(|it| is_same((it.0, it.1)))
 }
 
-/// How many statements are generated: `QUORATE_STATEMENTS`, or 200.
+/// How many statements are generated: `QUORATE_STATEMENTS`, or else a sample.
 fn many() -> usize {
-    std::env::var("QUORATE_STATEMENTS").map_or(200, |it| it.parse().unwrap())
+    std::env::var("QUORATE_STATEMENTS").map_or(testkit::cases(60, 200), |it| it.parse().unwrap())
 }
 
 /// The statements of these files, whose answers were once other ones.

@@ -18,10 +18,20 @@ use crate::tools::POSTGRESQL;
 /// The tests of the protocols, which run a second time with the private PostgreSQL that the packages use.
 const WIRES: &str = "server/wires";
 
-/// The long ones among them that need not run both ways, unless all cases are asked for. The first four do not depend on
-/// what computes a statement, and `query/questions` runs the files of statements on the built-in engine.
-const ONLY_WITH_POSTGRESQL: [&str; 5] =
-    ["wires::fuzz::", "wires::monitoring::", "wires::places::", "wires::trail::", "wires::files::"];
+/// The long ones among them that need not run both ways, unless all cases are asked for. `query/questions` runs the files of
+/// statements on the built-in engine, and the others are about what is decided before anything computes a statement.
+const ONLY_WITH_POSTGRESQL: [&str; 10] = [
+    "wires::files::",
+    "wires::clients::",
+    "wires::fuzz::",
+    "wires::life::",
+    "wires::login::",
+    "wires::monitoring::",
+    "wires::places::",
+    "wires::roles::",
+    "wires::standing::",
+    "wires::trail::",
+];
 
 /// A program that is silent for so long has hung. On a slow machine the longest test takes a few minutes, and with all
 /// its cases many times as long.

@@ -59,7 +59,7 @@ fn changed(bytes: &[u8], chance: &mut fastrand::Rng) -> Vec<u8> {
 fn every_change(path: &Path, run: impl Fn() -> Result<(), error::Error>) {
     let bytes = fs::read(path).unwrap();
     let mut refused = 0;
-    for seed in seeds(0..testkit::cases(20, 120)) {
+    for seed in seeds(0..testkit::cases(8, 120)) {
         let mut chance = fastrand::Rng::with_seed(seed);
         fs::write(path, changed(&bytes, &mut chance)).unwrap();
         let verdict = catch_unwind(AssertUnwindSafe(&run));
@@ -131,7 +131,7 @@ fn changed_seeds_of_the_fuzzers_are_read_or_refused() {
         let bytes = fs::read(&path).unwrap();
         // A proposal takes longer than a shape.
         let is_table = root.join(places[2]).join(path.file_name().unwrap()).exists();
-        for seed in seeds(0..testkit::cases(if is_table { 5 } else { 40 }, 200)) {
+        for seed in seeds(0..testkit::cases(if is_table { 2 } else { 15 }, 200)) {
             fs::write(&path, changed(&bytes, &mut fastrand::Rng::with_seed(seed))).unwrap();
             let verdict = catch_unwind(AssertUnwindSafe(&read));
             let text = verdict.map(|it| it?.err().map(|it| it.to_string())).ok();

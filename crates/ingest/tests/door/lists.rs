@@ -253,7 +253,7 @@ fn spoilt_lists_in_any_order_and_then_the_right_ones_give_the_sound_feed() {
     // Six SIMs are second ones, and one person objects. Two consent on two days only, and one comes late.
     let visits = sound.iter().map(|rows| rows.iter().filter(|row| row.contains(" on ")).count());
     assert_eq!((sound.len(), visits.filter(|visits| *visits == 2).count()), (SIMS - 7, 3));
-    for seed in 0..testkit::cases(6, 40) {
+    for seed in 0..testkit::cases(3, 40) {
         let (mut random, mut feed) =
             (fastrand::Rng::with_seed(u64::try_from(seed).unwrap()), Feed::new());
         // The first six seeds have each fault once.

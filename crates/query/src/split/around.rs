@@ -1115,8 +1115,11 @@ mod tests {
             "HAVING", "ORDER BY", "visit", "1",
         ];
         for one in words {
-            for two in words {
-                for three in words {
+            for (at, two) in words.into_iter().enumerate() {
+                // In the sample each word still follows each other.
+                for three in
+                    words.into_iter().skip(testkit::cases(at % 5, 0)).step_by(testkit::cases(5, 1))
+                {
                     let any = format!("{one} {two} {three}");
                     let count = "COUNT(*)";
                     for sql in [

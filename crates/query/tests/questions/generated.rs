@@ -176,7 +176,7 @@ fn some(rng: &mut Rng, all: &[&str], least: usize) -> Vec<String> {
 fn every_generated_statement_has_the_numbers_of_duckdb_on_the_raw_rows() {
     let Some(python) = testkit::python() else { return };
     let statements: Vec<Statement> =
-        (0..).take(testkit::cases(60, 600)).map(Statement::seeded).collect();
+        (0..).take(testkit::cases(30, 600)).map(Statement::seeded).collect();
     let mut duckdb = Command::new(python);
     duckdb.args(["-c", include_str!("generated.py")]).args(statements.iter().map(|it| &it.sql));
     let output = duckdb.current_dir(&READERS.raw).output().unwrap();

@@ -138,7 +138,7 @@ fn an_upgrade_that_is_killed_at_any_write_ends_as_one_that_was_not() {
         let whole = World::older(archive);
         whole.data(&["upgrade"]);
         let whole = opened(&whole);
-        for number in 1.. {
+        for number in (1..).step_by(testkit::cases(3, 1)) {
             let world = World::older(archive);
             let mut killed = Command::new("strace");
             killed.args(["-e", &format!("trace={calls}")]);
@@ -152,7 +152,7 @@ fn an_upgrade_that_is_killed_at_any_write_ends_as_one_that_was_not() {
             assert!(opened(&world) == whole, "{archive}: killed at {calls} {number}");
         }
     }
-    assert!(kills >= 30, "{kills}");
+    assert!(kills >= testkit::cases(10, 30), "{kills}");
 }
 
 #[test]

@@ -148,8 +148,12 @@ fn every_statement_has_the_answer_of_a_real_postgresql() {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
     runtime.block_on(async {
         let mut tally = Tally::default();
-        for (ours, half) in ours.iter().zip(generated.chunks(many().div_ceil(2))) {
-            for session in recorded().iter().map(Vec::as_slice).chain([&fixed, half]) {
+        let recorded = recorded();
+        for (turn, (ours, half)) in ours.iter().zip(generated.chunks(many().div_ceil(2))).enumerate() {
+            // Both databases read released tables alike, so in the sample they take the sessions in turns.
+            let sessions = recorded.iter().map(Vec::as_slice).chain([&fixed[..]]);
+            let sessions = sessions.skip(testkit::cases(turn, 0)).step_by(testkit::cases(2, 1));
+            for session in sessions.chain([half]) {
                 tally.compare((&theirs, ours), session).await;
             }
         }

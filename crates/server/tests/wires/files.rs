@@ -191,7 +191,8 @@ fn check(kind: &str, protocols: &[Protocol]) -> Vec<String> {
     all.sort();
     assert!(!all.is_empty(), "{kind}");
     let mut wrong = Vec::new();
-    for (file, &protocol) in all.into_iter().zip(protocols.iter().cycle()) {
+    let sample = all.into_iter().step_by(testkit::cases(2, 1));
+    for (file, &protocol) in sample.zip(protocols.iter().cycle()) {
         let serving = Arc::new(Serving::new());
         let client = Arc::new(serving.analyst());
         let wire = Wire { serving, client, protocol };
@@ -222,7 +223,7 @@ fn records(file: &Path) -> Vec<Record<DefaultColumnType>> {
     parse_file(file).unwrap().into_iter().flat_map(replaced).collect()
 }
 
-/// In the quick check each file goes over one protocol, and in the slow one over all.
+/// Every second file goes over one protocol, and in the slow check each goes over all. `query/questions` runs each file.
 fn check_in_turns(kind: &str, protocols: &[Protocol]) {
     let (mut protocols, mut wrong) = (protocols.to_vec(), Vec::new());
     for _ in 0..testkit::cases(1, protocols.len()) {
