@@ -59,7 +59,7 @@ fn changed(bytes: &[u8], chance: &mut fastrand::Rng) -> Vec<u8> {
 fn every_change(path: &Path, run: impl Fn() -> Result<(), error::Error>) {
     let bytes = fs::read(path).unwrap();
     let mut refused = 0;
-    for seed in seeds(0..testkit::cases(8, 120)) {
+    for seed in seeds(0..testkit::cases(20, 120)) {
         let mut chance = fastrand::Rng::with_seed(seed);
         fs::write(path, changed(&bytes, &mut chance)).unwrap();
         let verdict = catch_unwind(AssertUnwindSafe(&run));

@@ -130,8 +130,7 @@ fn walk(view: &ViewSpec, steps: usize, random: &mut Rng) -> BTreeSet<&'static st
 fn check(rounds: u64) {
     let walks = (0..rounds).flat_map(|seed| {
         let mut random = Rng::with_seed(seed);
-        let views = view::ALL.into_iter().step_by(testkit::cases(2, 1));
-        views.map(move |view| walk(view, 16, &mut random))
+        view::ALL.map(|view| walk(view, 16, &mut random))
     });
     let kinds: BTreeSet<_> = walks.flatten().collect();
     assert_eq!(kinds, ["extended", "in part", "stored", "topped up"].into());
