@@ -411,12 +411,15 @@ pub fn offset_of(text: &str) -> Option<Offset> {
     let (hours, minutes) = digits.split_at_checked(2)?;
     let minutes = minutes.strip_prefix(':').unwrap_or(minutes);
     let is_whole = matches!(minutes.len(), 0 | 2) && (minutes.len() == 2 || digits.len() == 2);
+    if !is_whole {
+        return None;
+    }
     let number =
         |it: &str| it.bytes().all(|it| it.is_ascii_digit()).then(|| it.parse::<i32>().ok());
     let minutes = if minutes.is_empty() { 0 } else { number(minutes)?? };
     let seconds = sign * (number(hours)?? * 3_600 + minutes * 60);
     // Clocks are 14 hours from UTC at most, in Kiribati.
-    let is_known = is_whole && minutes < 60 && seconds.abs() <= 14 * 3_600;
+    let is_known = minutes < 60 && seconds.abs() <= 14 * 3_600;
     Offset::from_seconds(seconds).ok().filter(|_| is_known)
 }
 
@@ -509,6 +512,13 @@ mod tests {
             let text = format!("10/05/2026 3:15 {half}");
             check("%m/%d/%Y %I:%M %p", &text, "2026-10-05T15:15:00");
         }
+    }
+
+    #[test]
+    fn an_offset_has_two_or_four_digits() {
+        let seconds = |text| offset_of(text).map(Offset::seconds);
+        assert_eq!(["+05:30", "-03"].map(seconds), [Some(19_800), Some(-10_800)]);
+        assert_eq!(["+053", "+05:", "+001111111110"].map(seconds), [None; 3]);
     }
 
     #[test]
