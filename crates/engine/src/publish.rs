@@ -5,6 +5,8 @@
 //! command. The crate `publication` defines their contents.
 
 mod audience;
+#[doc(hidden)]
+pub mod corrections;
 mod csvw;
 mod explorer;
 mod extension;

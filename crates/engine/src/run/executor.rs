@@ -33,7 +33,7 @@ use super::weights::Lack;
 use super::{Outcome, look_back, series};
 use crate::governance::own_releases::versions;
 use crate::publish;
-use crate::publish::{Draft, Weigher, recover};
+use crate::publish::{Draft, Weigher, corrections, recover};
 use error::{Error, Result};
 use measurement::count::{Counting, STOPPED, Sealed};
 use measurement::release::{
@@ -149,6 +149,7 @@ impl Executor<'_> {
         yearly.map_or(Ok(()), |it| afford_year(history, (&look_back, &request), it))?;
         look_back.iter().try_for_each(|it| self.afford_product(it))?;
         let is_private = request.subject.is_question();
+        let corrected_by = self.corrections_of(&plan)?;
         let (census, since) = self.census.take().unzip();
         let since = since.filter(|_| !plan.properties().is_base_of_weights);
         let public = releases.with_file_name(RELEASES);
@@ -185,8 +186,7 @@ impl Executor<'_> {
         let id = format!("{name}-{}", released.charge);
         let draft = draft.named(&id)?;
         let mut manifest = publish::manifest(&released, &id, self.code_hash, &now)?;
-        self.web.as_ref().inspect(|method| method.record_in(&mut manifest));
-        manifest.record_markings(self.markings);
+        self.record_methods(corrected_by, &mut manifest);
         let (sheet, grid) = self.tabulate(&released, growth, repeats, &mut manifest);
         let path = folder.join(&id);
         let (publication, unweighted) = if let Some(page) = page {
@@ -231,6 +231,27 @@ impl Executor<'_> {
         record(&mut self.ledger, entry, &now).map_err(|cause| ledger_error(&cause))?;
         draft.publish(&id)?;
         Ok(Outcome { publication, charged, unweighted, held })
+    }
+
+    /// The version of the corrections for what a plan publishes. An answer that is extended or topped up keeps its
+    /// own, so that its people keep their weighted figure. Among releases, only those of stays have corrected counts.
+    fn corrections_of(&self, plan: &PrivatePlan) -> Result<Option<u32>> {
+        if let Some(earlier) = &plan.extends {
+            return Ok(corrections::version_of(&earlier.manifest));
+        }
+        if let Some(top_up) = &plan.tops_up {
+            let folder = self.releases.join(&top_up.answer);
+            let earlier = Manifest::read(&|path| self.disk.read(path), &folder, None)?;
+            return Ok(corrections::version_of(&earlier));
+        }
+        Ok((plan.is_question() || plan.view.is_of_stays()).then_some(corrections::VERSION))
+    }
+
+    /// Notes in `codes_hash` what decides the figures besides the code lists.
+    fn record_methods(&self, corrected_by: Option<u32>, manifest: &mut Manifest) {
+        self.web.as_ref().inspect(|method| method.record_in(manifest));
+        manifest.record_markings(self.markings);
+        corrections::record(corrected_by, manifest);
     }
 
     /// Lays out what was drawn, and completes its manifest. A sheet that lacks its hidden cells comes with their grid.

@@ -113,7 +113,7 @@ fn has_the_groups(answer: &Manifest, plan: &PrivatePlan) -> bool {
         && !answer.unanswered
         && answer.floor == plan.floor.people()
         && answer.marginals.iter().map(|it| &it.name).eq(plan.marginals().map(|it| &it.1.name))
-        && answer.code_lists() == plan.codes_hash()
+        && publish::corrections::code_lists(answer) == plan.codes_hash()
 }
 
 /// Whether an answer about the same groups has the price of `plan` in each table.

@@ -10,6 +10,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use engine::publish::corrections::code_lists;
 use planning::plan::{Family, Marginal, PrivatePlan, Quantiles, Sum};
 use planning::policy::prior::NOISE_MOST;
 use privacy::Rho;
@@ -163,7 +164,7 @@ pub fn asks_the_same(one: &Manifest, other: &Manifest) -> bool {
     };
     let asked = |of: &Manifest| of.question.as_ref().map(|it| (it.view, it.filters.clone()));
     asked(one) == asked(other)
-        && one.code_lists() == other.code_lists()
+        && code_lists(one) == code_lists(other)
         && !one.unanswered
         && tables(one) == tables(other)
 }
