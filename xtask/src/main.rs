@@ -14,6 +14,7 @@ mod compatibility;
 mod crash;
 mod differential;
 mod dist;
+mod estimates;
 mod fuzz;
 mod hostile;
 mod mutants;
@@ -52,6 +53,8 @@ enum Command {
     Bench(bench::Arguments),
     /// Take the program through an operator's life in each geography, and print its scoreboard.
     Rehearsal(rehearsal::Arguments),
+    /// Score the estimator on worlds whose truth is known, or fit its constants.
+    Estimates(estimates::Arguments),
     /// Switch each protection off in a copy of the source: a test must catch each.
     Mutants(mutants::Arguments),
     /// Kill a load at each of its system calls: the vault stays whole, and the next load resumes.
@@ -106,6 +109,7 @@ fn main() -> ExitCode {
         Command::Crash(arguments) => crash::run(&arguments, &root()),
         Command::Sim(arguments) => sim::run(&arguments, &root()),
         Command::Clients(arguments) => clients::run(&arguments, &root()),
+        Command::Estimates(arguments) => estimates::run(&arguments, &root()),
         Command::Browser => browser::run(&root()),
         Command::Differential(arguments) => differential::run(&arguments, &root()),
         Command::Hostile(arguments) => hostile::run(&arguments, &root()),

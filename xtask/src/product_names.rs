@@ -6,7 +6,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// Tests, and what plays a user or judges the program from outside. They choose products as an operator does.
-const EXEMPT: [&str; 9] = [
+const EXEMPT: [&str; 10] = [
+    "accuracy",
     "tests",
     "tests.rs",
     "examples",

@@ -25,7 +25,7 @@ const QUICK: [&str; 18] = [
 ];
 
 /// What a crate never depends on: our crates, then libraries.
-const NEVER: [(&str, &str); 24] = [
+const NEVER: [(&str, &str); 26] = [
     ("error", "quorate- arrow datafusion tokio"),
     ("privacy", "quorate- arrow datafusion tokio jiff"),
     ("reference", "quorate- arrow datafusion tokio"),
@@ -41,8 +41,16 @@ const NEVER: [(&str, &str); 24] = [
     ("formats", "quorate-privacy quorate-ledger quorate-engine datafusion tokio"),
     ("twin", "quorate-privacy quorate-ledger quorate-engine datafusion tokio"),
     ("validation", "quorate-privacy quorate-ledger quorate-engine arrow datafusion tokio"),
-    ("simulator", "quorate-engine quorate-ledger quorate-privacy datafusion tokio"),
-    ("rehearsal", "quorate-vault quorate-publication quorate-privacy datafusion tokio"),
+    (
+        "simulator",
+        "quorate-publication quorate-engine quorate-ledger quorate-privacy datafusion tokio",
+    ),
+    (
+        "estimator",
+        "quorate-privacy quorate-ledger quorate-vault quorate-engine arrow datafusion tokio",
+    ),
+    ("accuracy", "quorate-vault quorate-privacy quorate-simulator datafusion tokio"),
+    ("rehearsal", "quorate-vault quorate-privacy datafusion tokio"),
     ("pages", "quorate-vault quorate-ledger quorate-privacy arrow tokio"),
     ("vault", "quorate-planning quorate-measurement quorate-engine datafusion"),
     ("planning", "quorate-measurement quorate-engine datafusion"),

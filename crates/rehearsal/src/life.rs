@@ -253,6 +253,8 @@ impl Life {
         let truth = data.with_file_name(format!("truth-{period}"));
         std::fs::create_dir_all(&truth)?;
         month.products = score_and_keep_truth(&Town::new(world)?, &choices, &folders, &truth)?;
+        let known = accuracy::World::of(period.clone(), &folders, &truth.join("cells.csv"))?;
+        month.ranges = accuracy::score::by_product(&known)?;
         Ok(())
     }
 

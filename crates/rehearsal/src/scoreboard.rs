@@ -48,6 +48,10 @@ pub struct Month {
     pub days: u16,
     /// The newest release of each product.
     pub products: Vec<ProductScore>,
+    /// The interval scores of each product's figures of customers, as released and as estimated.
+    #[serde(default)]
+    #[doc(hidden)]
+    pub ranges: BTreeMap<String, accuracy::score::Scores>,
     /// The products that were due and have no release, each with the program's reason.
     pub unpublished: BTreeMap<String, String>,
     /// The sum of the regions' residents, as the partner read it with psql.

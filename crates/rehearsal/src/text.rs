@@ -49,7 +49,7 @@ pub fn render(board: &Scoreboard, earlier: Option<&Scoreboard>) -> String {
 }
 
 fn tables(board: &Scoreboard) -> Vec<Table> {
-    let months = board.months.iter().map(accuracy);
+    let months = board.months.iter().flat_map(|month| [accuracy(month), ranges(month)]);
     months.chain([attention(board), budget(board), sizes(board), timings(board)]).collect()
 }
 
@@ -78,6 +78,27 @@ fn accuracy(month: &Month) -> Table {
         "all figures",
         scores(&Overall::of(&of_customers), Some(&Overall::of(&of_adults))),
     ));
+    table
+}
+
+/// Hiding a hard cell would improve a score, so each stands beside its cells.
+fn ranges(month: &Month) -> Table {
+    let header = ["cells", "interval score: released", "estimated", "found/true", "hold", "width"];
+    let mut table = vec![row(&format!("{}, estimates", month.period), header)];
+    let mut products: Vec<_> = month.ranges.iter().collect();
+    products.sort_by_key(|(name, _)| *name == ::accuracy::score::ALL_PRODUCTS);
+    for (name, scores) in products {
+        let estimated = scores.estimated;
+        let cells = [
+            estimated.cells.to_string(),
+            decimal(Some(scores.released.score), 2),
+            decimal(Some(estimated.score), 2),
+            decimal(Some(estimated.found_over_true), 2),
+            percent(Some(estimated.hold)),
+            percent(Some(estimated.width)),
+        ];
+        table.push(row(name, cells));
+    }
     table
 }
 

@@ -1,0 +1,86 @@
+"""Makes the worlds on which the estimator is fitted and scored (docs/estimates.md).
+
+    python make.py QUORATE DATA FOLDER [WORLD ...]
+
+DATA is the folder of public data (../README.md). Each world becomes FOLDER/WORLD, with the `releases` of the default
+policy and their true values in `cells.csv`. Without names, all worlds are made. They derive from other people's data:
+do not commit them. Needs duckdb, numpy, pandas, pyarrow and scipy.
+"""
+
+import os
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+import lives
+import pandas as pd
+import truth
+
+# Only worlds whose names begin with `fit-` may decide a constant.
+WORLDS = {
+    "fit-diaries-12": "diaries --events 12 --people 40000 --days 14 --seed 21",
+    "fit-diaries-48": "diaries --events 48 --people 30000 --days 7 --seed 22 --coupled",
+    "fit-diaries-200": "diaries --events 200 --people 14000 --days 7 --seed 25",
+    "fit-real-masts-12": "diaries --events 12 --people 40000 --days 7 --seed 24 --coupled --radio diaries/hangzhou.csv",
+    "fit-leeds-12": "leeds --events 12 --people 100000 --days 7 --seed 23",
+    "fit-leeds-48": "leeds --events 48 --people 60000 --days 7 --seed 26 --coupled",
+    "fit-simulator-12": "demo --subscribers 30000 --days 6 --months 1 --seed 5",
+    "fit-demo": "demo",
+    "fresh-simulator-12": "demo --subscribers 40000 --days 20 --months 1 --seed 9",
+    "fresh-diaries-48": "diaries --events 48 --people 30000 --days 14 --seed 31 --burst 4 --pingpong 1.5 --spacing 1.3",
+    "fresh-leeds-24": "leeds --events 24 --people 90000 --days 7 --seed 32 --spacing 0.7 --burst 3",
+    "fresh-diaries-200": "diaries --events 200 --people 16000 --days 7 --seed 33 --coupled --habits 3",
+}
+
+# The products whose truth follows from diaries.
+PRODUCTS = [
+    "footfall",
+    "visitors",
+    "trips",
+    "commuting",
+    "cross_visit",
+    "catchment",
+    "present_population",
+    "daily_presence",
+]
+
+
+def make(program: Path, data: Path, world: Path, scratch: Path) -> None:
+    def quorate(*words: str | Path) -> None:
+        environment = os.environ | {"XDG_STATE_HOME": str(scratch / "state")}
+        subprocess.run([program, *words], env=environment, check=True, stdout=subprocess.DEVNULL)
+
+    kind, *words = WORLDS[world.name].split()
+    world.mkdir(parents=True)
+    if kind == "demo":
+        quorate("demo", "--no-serve", "--dir", scratch / "demo", *words)
+        shutil.copytree(scratch / "demo/data/releases", world / "releases")
+        shutil.copy(scratch / "demo/operator/truth/cells.csv", world)
+        return
+    words = [str(data / word) if word.endswith(".csv") else word for word in words]
+    options = lives.replay.arguments("diaries").parse_args([str(data / "diaries/nhts2022.csv.gz"), *words])
+    lived = {"diaries": lives.in_model_town, "leeds": lives.in_leeds}[kind](scratch, options, data)
+    folder = ["--config", str(scratch / "data/quorate.toml")]
+    quorate("init", scratch / "data", *lived.init)
+    quorate(*folder, "ingest", scratch / "raw")
+    quorate(*folder, "release", "run", "--all", "--period", "2026-11", "--partial")
+    shutil.copytree(scratch / "data/releases", world / "releases")
+    db = truth.database(lived, options.days)
+    releases = [release for product in PRODUCTS for release in (world / "releases").glob(f"{product}-*")]
+    cells = pd.concat(table for release in releases for table in truth.true_cells(db, release, options.days))
+    cells[["product", "table", "measure", "labels", "counts", "value"]].to_csv(world / "cells.csv", index=False)
+
+
+if __name__ == "__main__":
+    if len(sys.argv) < 4 or not set(sys.argv[4:]) <= WORLDS.keys():
+        sys.exit(f"{__doc__}\nWorlds: {', '.join(WORLDS)}")
+    program, data, folder = (Path(path).resolve() for path in sys.argv[1:4])
+    if len(sys.argv) == 5:
+        with TemporaryDirectory() as scratch:
+            make(program, data, folder / sys.argv[4], Path(scratch))
+    else:
+        # A world changes the module of diaries, so each has a process of its own.
+        for name in sys.argv[4:] or WORLDS:
+            subprocess.run([sys.executable, *sys.argv[:4], name], check=True)

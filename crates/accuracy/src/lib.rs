@@ -1,0 +1,21 @@
+//! Holds the estimator against worlds whose truth is known, and fits its constants to them. Manual: docs/estimates.md.
+//!
+//! `world` reads releases and their true cells. `score` judges ranges, `statements` judges findings, and `fit` chooses the
+//! constants. It is not shipped.
+
+#![doc(hidden)]
+
+pub mod fit;
+pub mod score;
+pub mod statements;
+mod world;
+
+pub use self::world::World;
+
+/// Any failure, with a message for the developer.
+pub type Result<T> = std::result::Result<T, Box<dyn std::error::Error>>;
+
+/// A count as a floating-point number.
+fn float(count: usize) -> f64 {
+    u32::try_from(count).map_or(f64::from(u32::MAX), f64::from)
+}

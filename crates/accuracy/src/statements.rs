@@ -1,0 +1,431 @@
+//! Scores what the product writes about each place: changes, comparisons, ranks, peaks and shares.
+//!
+//! A statement is right if it has the right sign, and its range holds the truth. Only what would be stated counts: a change
+//! whose range has "no change" in it is scored apart, by that range alone.
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use estimator::measure::{AUDIENCE, DAILY_VISITORS, PEOPLE, PRESENT, VISITORS, VISITS};
+use estimator::{
+    Against, Answer, Basis, Cell, Change, Comparison, Estimate, Estimator, Figure, Filter, Form,
+    Measure, Model, Published, Request, Selection, Table, When, finding, measured_days,
+};
+use jiff::ToSpan;
+use jiff::civil::Date;
+use publication::dimension::{DAY_TYPES, Dimension};
+use publication::pools::ReleasePools;
+use publication::{Manifest, Ratio};
+use reference::Geography;
+
+use crate::{Result, World, world};
+
+/// The rise that should be called.
+const RISE: f64 = 1.2;
+
+/// Each place is compared with so many of those that follow it.
+const RIVALS: usize = 8;
+
+/// How many statements of a kind were made, and how many were right.
+#[derive(Clone, Copy, Debug, Default)]
+#[non_exhaustive]
+pub struct Tally {
+    /// All.
+    pub stated: usize,
+    /// The right ones.
+    pub right: usize,
+}
+
+/// The tallies by the kind of statement.
+pub type Tallies = BTreeMap<&'static str, Tally>;
+
+struct Judge<'world> {
+    world: &'world World,
+    estimator: Estimator<'world>,
+    basis: Basis,
+    tallies: &'world mut Tallies,
+}
+
+/// Adds the statements about every place and site of a world: of adults if their truth is known, and else of customers.
+///
+/// # Errors
+/// A release that cannot be read.
+pub fn score(world: &World, model: &Model, tallies: &mut Tallies) -> Result<()> {
+    let basis = if world.knows(Basis::Adults) { Basis::Adults } else { Basis::Customers };
+    let mut judge = Judge { world, estimator: Estimator::with_model(world, model), basis, tallies };
+    for level in [Dimension::PresentIn, Dimension::PresentLad] {
+        judge.changes_over_time(level)?;
+        judge.comparisons(&DAILY_VISITORS, level)?;
+        judge.peaks(&VISITS, level, Dimension::Day, None)?;
+        for day_type in DAY_TYPES {
+            judge.peaks(&DAILY_VISITORS, level, Dimension::Hour, Some(day_type))?;
+            judge.peaks(&PRESENT, level, Dimension::Hour, Some(day_type))?;
+        }
+        for key in [Dimension::AgeBand, Dimension::GenderPlus, Dimension::VisitFrequency] {
+            judge.shares(&VISITORS, level, key)?;
+        }
+        judge.shares(&DAILY_VISITORS, level, Dimension::Dwell)?;
+    }
+    judge.catchments()?;
+    judge.comparisons(&AUDIENCE, Dimension::Site)?;
+    judge.shares(&AUDIENCE, Dimension::Site, Dimension::AgeBand)
+}
+
+fn holds(figure: Figure, truth: f64) -> bool {
+    figure.low <= truth && figure.high.is_none_or(|high| truth <= high)
+}
+
+fn change_of(estimate: &Estimate) -> Option<&Change> {
+    estimate.comparison.as_ref().and_then(Comparison::change)
+}
+
+impl Judge<'_> {
+    fn note(&mut self, kind: &'static str, is_right: bool) {
+        let tally = self.tallies.entry(kind).or_default();
+        tally.stated += 1;
+        tally.right += usize::from(is_right);
+    }
+
+    fn note_change(
+        &mut self,
+        [clear, unclear]: [&'static str; 2],
+        change: &Change,
+        true_ratio: f64,
+    ) {
+        self.note(
+            if change.is_clear() { clear } else { unclear },
+            holds(change.percent, 100.0 * (true_ratio - 1.0)),
+        );
+    }
+
+    fn request(&self, measure: &'static Measure) -> Request {
+        let mut request = Request::new(measure);
+        request.basis = self.basis;
+        request
+    }
+
+    /// The truth of a cell of an answer's table.
+    fn truth(&self, answer: &Answer<'_>, labels: &[(Dimension, &str)]) -> Option<f64> {
+        let (product, table, column) =
+            (answer.releases[0].product.clone(), answer.table.clone(), answer.column.to_owned());
+        self.world.truth(
+            &world::Figure { product, table, column, basis: answer.basis },
+            labels.iter().copied(),
+        )
+    }
+
+    /// The estimates of an answer by their first label.
+    fn by_subject<'answer>(answer: &'answer Answer<'_>) -> BTreeMap<&'answer str, Vec<Estimate>> {
+        let mut groups = BTreeMap::<&str, Vec<Estimate>>::new();
+        for estimate in &answer.estimates {
+            groups.entry(&estimate.labels[0]).or_default().push(estimate.clone());
+        }
+        groups
+    }
+
+    /// Each week against the one before, its standout day, and each date against the day before.
+    fn changes_over_time(&mut self, level: Dimension) -> Result<()> {
+        let of_places = self.request(&VISITS).by(level);
+        let Some(dated) = self.estimator.estimate(&of_places.clone().by(Dimension::Day))? else {
+            return Ok(());
+        };
+        let days = measured_days(dated.releases[0]);
+        let true_sum = |judge: &Self, place: &str, days: &[Date]| -> f64 {
+            days.iter()
+                .filter_map(|day| {
+                    judge.truth(&dated, &[(level, place), (Dimension::Day, &day.to_string())])
+                })
+                .sum()
+        };
+        for pair in days.windows(2) {
+            let request = of_places
+                .clone()
+                .during(When::Days(pair[1..].to_vec()))
+                .against(Against::When(When::Days(pair[..1].to_vec())));
+            for estimate in
+                self.estimator.estimate(&request)?.iter().flat_map(|answer| &answer.estimates)
+            {
+                let (place, Some(change)) = (&estimate.labels[0], change_of(estimate)) else {
+                    continue;
+                };
+                let true_ratio =
+                    true_sum(self, place, &pair[1..]) / true_sum(self, place, &pair[..1]);
+                self.note_change(
+                    ["change between dates, called", "change between dates, not called"],
+                    change,
+                    true_ratio,
+                );
+            }
+        }
+        for fortnight in days.windows(14).step_by(3) {
+            let (before, week) = fortnight.split_at(7);
+            let request =
+                of_places.clone().during(When::Days(week.to_vec())).against(Against::Before);
+            let by_day = self.estimator.estimate(&request.clone().by(Dimension::Day))?;
+            for (place, estimates) in by_day.iter().flat_map(Self::by_subject) {
+                let compared = estimates.iter().filter(|estimate| change_of(estimate).is_some());
+                let compared: Vec<Date> =
+                    compared.filter_map(|estimate| estimate.labels[1].parse().ok()).collect();
+                let true_ratio = |judge: &Self, days: &[Date]| {
+                    let earlier: Vec<Date> =
+                        days.iter().map(|day| day.saturating_sub(1.week())).collect();
+                    true_sum(judge, place, days) / true_sum(judge, place, &earlier)
+                };
+                if let Some((position, change)) = finding::standout(&estimates)
+                    .and_then(|day| Some((day, change_of(&estimates[day])?)))
+                {
+                    let true_ratio = true_ratio(self, &[estimates[position].labels[1].parse()?]);
+                    self.note_change(["standout day"; 2], change, true_ratio);
+                }
+                let of_week = self.estimator.estimate(&request.clone().only(level, [place]))?;
+                if let Some(change) =
+                    of_week.as_ref().and_then(|answer| change_of(answer.estimates.first()?))
+                {
+                    let true_ratio = true_ratio(self, &compared);
+                    self.note_change(
+                        ["change between weeks, called", "change between weeks, not called"],
+                        change,
+                        true_ratio,
+                    );
+                }
+            }
+            let risen = Risen { world: self.world, after: before[6] };
+            let of_risen =
+                Estimator::with_model(&risen, self.estimator.model).estimate(&request)?;
+            for estimate in of_risen.iter().flat_map(|answer| &answer.estimates) {
+                let is_steady = (true_sum(self, &estimate.labels[0], week)
+                    / true_sum(self, &estimate.labels[0], before)
+                    - 1.0)
+                    .abs()
+                    < 0.03;
+                if let Some(change) = change_of(estimate).filter(|_| is_steady) {
+                    self.note("a rise of a fifth is called", change.percent.low > 0.0);
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Each subject against some others, and its rank among all.
+    fn comparisons(&mut self, measure: &'static Measure, key: Dimension) -> Result<()> {
+        let Some(mut all) = self.estimator.estimate(&self.request(measure).by(key))? else {
+            return Ok(());
+        };
+        all.estimates.retain(|estimate| estimate.value().is_some());
+        let truths: Option<Vec<f64>> = all
+            .estimates
+            .iter()
+            .map(|estimate| self.truth(&all, &[(key, &estimate.labels[0])]))
+            .collect();
+        let Some(truths) = truths else { return Ok(()) };
+        for (position, (estimate, truth)) in all.estimates.iter().zip(&truths).enumerate() {
+            let true_rank = 1 + truths.iter().filter(|other| *other > truth).count();
+            if let Some(rank) = finding::rank(&all.estimates, position) {
+                self.note("rank", (rank.best..=rank.worst).contains(&true_rank));
+            }
+            for (rival, true_rival) in
+                all.estimates.iter().zip(&truths).skip(position + 1).take(RIVALS)
+            {
+                let request = self
+                    .request(measure)
+                    .only(key, &estimate.labels)
+                    .against(Against::Subject(Filter::new(key, &rival.labels)));
+                let answer = self.estimator.estimate(&request)?;
+                if let Some(change) =
+                    answer.as_ref().and_then(|answer| change_of(answer.estimates.first()?))
+                {
+                    self.note_change(
+                        ["comparison, called", "comparison, not called"],
+                        change,
+                        truth / true_rival,
+                    );
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// The busiest day or hours of each place, where at most half of all may be it.
+    fn peaks(
+        &mut self,
+        measure: &'static Measure,
+        level: Dimension,
+        key: Dimension,
+        day_type: Option<&str>,
+    ) -> Result<()> {
+        let request = day_type.iter().fold(self.request(measure), |request, label| {
+            request.only(Dimension::DayType, [*label])
+        });
+        let Some(answer) = self.estimator.estimate(&request.by(level).by(key))? else {
+            return Ok(());
+        };
+        for (place, mut estimates) in Self::by_subject(&answer) {
+            estimates.retain(|estimate| estimate.state != estimator::State::NotMeasured);
+            let Some(peak) = finding::peak(&estimates)
+                .filter(|peak| 2 * peak.contenders.len() <= estimates.len())
+            else {
+                continue;
+            };
+            let truth = |estimate: &Estimate| {
+                let labels = [(level, place), (key, &estimate.labels[1])]
+                    .into_iter()
+                    .chain(day_type.map(|label| (Dimension::DayType, label)));
+                self.truth(&answer, &labels.collect::<Vec<_>>())
+            };
+            let Some(truths) = estimates.iter().map(truth).collect::<Option<Vec<f64>>>() else {
+                continue;
+            };
+            let largest = truths.iter().copied().fold(0.0, f64::max);
+            self.note(
+                "busiest day or hours",
+                peak.contenders.iter().any(|contender| truths[*contender] >= largest),
+            );
+        }
+        Ok(())
+    }
+
+    fn shares(
+        &mut self,
+        measure: &'static Measure,
+        subject: Dimension,
+        key: Dimension,
+    ) -> Result<()> {
+        let Some(answer) = self
+            .estimator
+            .estimate(&self.request(measure).by(subject).by(key).in_form(Form::Share))?
+        else {
+            return Ok(());
+        };
+        for (code, shares) in Self::by_subject(&answer) {
+            let truths: Option<Vec<f64>> = shares
+                .iter()
+                .map(|share| self.truth(&answer, &[(subject, code), (key, &share.labels[1])]))
+                .collect();
+            let Some(truths) = truths else { continue };
+            let whole: f64 = truths.iter().sum();
+            for (figure, truth) in shares
+                .iter()
+                .zip(&truths)
+                .filter_map(|(share, truth)| Some((share.figure()?, truth)))
+            {
+                self.note("share", holds(figure, 100.0 * truth / whole));
+            }
+            if let Some(median) = finding::median(&shares).filter(|_| key == Dimension::Dwell) {
+                let below = |bands: usize| truths[..bands].iter().sum::<f64>() / whole;
+                self.note(
+                    "median stay",
+                    below(median.least) < 0.5 && below(median.most + 1) >= 0.5,
+                );
+            }
+        }
+        Ok(())
+    }
+
+    /// The share of each district's visitors who live in its core.
+    fn catchments(&mut self) -> Result<()> {
+        let by_home = self.request(&PEOPLE).by(Dimension::PresentIn).by(Dimension::District);
+        let Some(answer) = self.estimator.estimate(&by_home)? else { return Ok(()) };
+        let districts: Vec<String> = self.world.true_labels(&answer, Dimension::District);
+        for place in Self::by_subject(&answer).into_keys() {
+            let Some(catchment) =
+                self.estimator.catchment(Dimension::PresentIn, place, &When::Newest)?
+            else {
+                continue;
+            };
+            let true_of = |home: &str| {
+                self.truth(&answer, &[(Dimension::PresentIn, place), (Dimension::District, home)])
+                    .unwrap_or_default()
+            };
+            // The simulator's truth is of pools, and that of the diaries is of single districts.
+            let true_of_home = |home: &Estimate| {
+                true_of(&home.labels[0]).max(catchment.members(home).map(true_of).sum())
+            };
+            let whole: f64 = districts
+                .iter()
+                .filter(|home| catchment.has_residents || *home != place)
+                .map(|home| true_of(home))
+                .sum();
+            let core: f64 = catchment.core().iter().map(true_of_home).sum();
+            if let Some(figure) = catchment.core_share().figure() {
+                self.note("catchment", holds(figure, 100.0 * core / whole));
+            }
+        }
+        Ok(())
+    }
+}
+
+/// A world in which every date after one has a fifth more people.
+struct Risen<'world> {
+    world: &'world World,
+    after: Date,
+}
+
+struct RisenTable {
+    table: Rc<dyn Table>,
+    after: String,
+}
+
+impl Table for RisenTable {
+    fn name(&self) -> &str {
+        self.table.name()
+    }
+
+    fn keys(&self) -> &[Dimension] {
+        self.table.keys()
+    }
+
+    fn publishes(&self, column: &str) -> error::Result<bool> {
+        self.table.publishes(column)
+    }
+
+    fn labels(&self, key: Dimension) -> error::Result<Vec<String>> {
+        self.table.labels(key)
+    }
+
+    fn cells(&self, column: &str, selection: &Selection<'_>) -> error::Result<Vec<Cell>> {
+        let mut cells = self.table.cells(column, selection)?;
+        let day = self.keys().iter().position(|key| *key == Dimension::Day);
+        let later =
+            cells.iter_mut().filter(|cell| day.is_some_and(|day| cell.labels[day] > self.after));
+        for measured in later.filter_map(|cell| cell.measured.as_mut()) {
+            let (Ratio { value, lo, hi }, more) =
+                (measured.interval, (RISE - 1.0) * measured.interval.value);
+            measured.interval = Ratio { value: value + more, lo: lo + more, hi: hi + more };
+            measured.range_high = measured.range_high.map(|high| RISE * high);
+        }
+        Ok(cells)
+    }
+}
+
+impl Published for Risen<'_> {
+    fn releases(&self, product: &str) -> Vec<&Manifest> {
+        self.world.releases(product)
+    }
+
+    fn tables(&self, release: &Manifest, basis: Basis) -> error::Result<Vec<Rc<dyn Table>>> {
+        let risen = |table| -> Rc<dyn Table> {
+            Rc::new(RisenTable { table, after: self.after.to_string() })
+        };
+        Ok(self.world.tables(release, basis)?.into_iter().map(risen).collect())
+    }
+
+    fn pools(&self, release: &Manifest) -> error::Result<ReleasePools> {
+        self.world.pools(release)
+    }
+
+    fn geography(&self) -> &Geography {
+        self.world.geography()
+    }
+
+    fn is_free_day(&self, day: Date) -> bool {
+        self.world.is_free_day(day)
+    }
+
+    fn sees_all_places(&self) -> bool {
+        true
+    }
+
+    fn name(&self, _key: Dimension, _code: &str) -> Option<String> {
+        None
+    }
+}

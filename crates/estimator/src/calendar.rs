@@ -1,0 +1,15 @@
+//! The days that a release measured.
+
+use jiff::civil::Date;
+use publication::{Manifest, Period};
+
+/// Its dates, ascending; none for a release of people, who are of no day.
+#[must_use]
+pub fn measured_days(release: &Manifest) -> Vec<Date> {
+    let month: Vec<Date> =
+        release.period.parse::<Period>().into_iter().flat_map(Period::days).collect();
+    release
+        .days()
+        .map(|days| days.positions().filter_map(|position| month.get(position).copied()).collect())
+        .unwrap_or_default()
+}

@@ -1,0 +1,295 @@
+//! How an estimate differs from that of another period or place, or why that cannot be said.
+//!
+//! What the method misses on both sides cancels, since both have its source. Between periods, `calendar` first puts both
+//! on the same days of the week, and `spill` allows for a crowd next door.
+
+mod calendar;
+mod spill;
+
+use std::collections::HashMap;
+
+use error::Result;
+use jiff::ToSpan;
+use publication::{Manifest, Period};
+use serde::Serialize;
+
+use crate::estimate::{Answer, Estimate, Figure};
+use crate::estimator::Estimator;
+use crate::measure::Unit;
+use crate::published::Basis;
+use crate::quantity::{Quantity, Source};
+use crate::request::{Against, Request, When};
+
+/// The result of a comparison.
+#[derive(Clone, Debug, Serialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum Comparison {
+    /// The two sides were measured alike.
+    Change(Change),
+    /// They were not.
+    Break(Break),
+}
+
+/// Why two periods cannot be compared.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum Break {
+    /// Stays and trips were inferred by another method.
+    OtherMethod,
+    /// The list of sites, or the rule for visits, changed.
+    OtherSites,
+    /// Only one of them is weighted to the population.
+    OneWeighted,
+    /// They are weighted to different censuses.
+    OtherCensus,
+    /// The operator covers other areas.
+    OtherCoverage,
+    /// They have other numbers or kinds of days, and no published table puts them on one calendar.
+    OtherDays,
+    /// One side is not published, or not whole.
+    OneHidden,
+}
+
+/// How much more an estimate is than the other side.
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+pub struct Change {
+    /// The other side, as it would be on the calendar of this one.
+    pub before: f64,
+    /// In per cent of that.
+    pub percent: Figure,
+    /// In the unit of the measure.
+    pub difference: Figure,
+    /// How many dates were compared, where dates were.
+    pub days: Option<usize>,
+    /// This side over the other.
+    #[serde(skip)]
+    pub(crate) ratio: Quantity,
+}
+
+/// The two sides of a comparison.
+#[derive(Clone, Debug)]
+struct Pair {
+    before: Quantity,
+    now: Quantity,
+    days: Option<usize>,
+}
+
+/// Those of each estimate, by its labels.
+type Pairs = HashMap<Vec<String>, Pair>;
+
+impl Break {
+    /// Its name in JSON and SQL.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::OtherMethod => "other_method",
+            Self::OtherSites => "other_sites",
+            Self::OneWeighted => "one_weighted",
+            Self::OtherCensus => "other_census",
+            Self::OtherCoverage => "other_coverage",
+            Self::OtherDays => "other_days",
+            Self::OneHidden => "one_hidden",
+        }
+    }
+
+    /// What keeps any figure of two releases from being compared, whichever days they have.
+    #[must_use]
+    pub fn between(now: &Manifest, before: &Manifest, basis: Basis) -> Option<Self> {
+        let census = |release: &Manifest| {
+            release.weights.as_ref().map(|weights| weights.population_hash.clone())
+        };
+        let is_same_view =
+            now.inference.is_some() == before.inference.is_some() || now.product == before.product;
+        let obstacles = [
+            (Self::OtherMethod, is_same_view && now.method_change(before).is_some()),
+            (Self::OtherSites, now.counts_other_visits(before)),
+            (Self::OneWeighted, basis.of(now) != basis.of(before)),
+            (Self::OtherCensus, basis.of(now) == Basis::Adults && census(now) != census(before)),
+            (Self::OtherCoverage, now.coverage != before.coverage),
+        ];
+        obstacles.into_iter().find(|(_, stands)| *stands).map(|(obstacle, _)| obstacle)
+    }
+}
+
+impl Comparison {
+    /// Its change, unless it is a break.
+    #[must_use]
+    pub const fn change(&self) -> Option<&Change> {
+        match self {
+            Self::Change(change) => Some(change),
+            Self::Break(_) => None,
+        }
+    }
+}
+
+impl Change {
+    fn new(now: &Quantity, ratio: Quantity, days: Option<usize>, unit: Unit) -> Self {
+        let difference = now.combine(&ratio, |now, ratio| now - now / ratio.max(f64::MIN_POSITIVE));
+        let percent = |ratio: f64| 100.0 * (ratio - 1.0);
+        Self {
+            before: now.value() / ratio.value(),
+            percent: Figure::rounded(percent(ratio.value()), ratio.range().map(percent), 1),
+            difference: Figure::rounded(
+                difference.value(),
+                difference.signed_range(),
+                unit.decimals(),
+            ),
+            days,
+            ratio,
+        }
+    }
+
+    /// Whether its range leaves out "no change".
+    #[must_use]
+    pub fn is_clear(&self) -> bool {
+        self.percent.low > 0.0 || self.percent.high.is_some_and(|high| high < 0.0)
+    }
+}
+
+impl<'published> Estimator<'published> {
+    /// Gives each estimate of an answer its comparison, unless the other side has no figures at all.
+    pub(crate) fn compare(
+        &self,
+        request: &Request,
+        against: &Against,
+        answer: &mut Answer<'published>,
+    ) -> Result<()> {
+        let mut now = Request { against: None, ..request.clone() };
+        let month: Period = answer.releases[0].period.parse()?;
+        if !matches!(now.when, When::Days(_)) {
+            now.when = When::Month(month);
+        }
+        let other = match against {
+            Against::Subject(filter) => {
+                let mut other = now.clone();
+                other.filters.retain(|named| !request.measure.subjects.contains(&named.key));
+                other.only(filter.key, &filter.labels)
+            }
+            Against::When(when) => now.clone().during(when.clone()),
+            Against::Before | Against::YearBefore => {
+                let Some(when) = self.earlier(&now, month, against)? else { return Ok(()) };
+                now.clone().during(when)
+            }
+        };
+        let Some(before) = self.levels(&other)? else { return Ok(()) };
+        let pairs = if let Against::Subject(filter) = against {
+            answer.against = Some(filter.labels.join(", "));
+            Ok(paired(answer, &before, <[String]>::to_vec))
+        } else {
+            let when = if matches!(other.when, When::Days(_)) {
+                other.when.to_string()
+            } else {
+                before.releases[0].period.clone()
+            };
+            answer.against = Some(when);
+            self.pairs_of_periods(&now, answer, &other, &before)?
+        };
+        for estimate in &mut answer.estimates {
+            let change = |pairs: &Pairs| {
+                let pair = pairs.get(&estimate.labels).filter(|pair| pair.before.value() > 0.0)?;
+                // A month's dates give its change, but its own table gives its size.
+                let size = if matches!(now.when, When::Days(_)) {
+                    &pair.now
+                } else {
+                    estimate.published()?
+                };
+                Some(Change::new(size, pair.now.over(&pair.before), pair.days, estimate.unit))
+            };
+            estimate.comparison = Some(match &pairs {
+                Ok(pairs) => {
+                    change(pairs).map_or(Comparison::Break(Break::OneHidden), Comparison::Change)
+                }
+                Err(obstacle) => Comparison::Break(*obstacle),
+            });
+        }
+        for release in before.releases {
+            answer.releases.extend(
+                answer.releases.iter().all(|known| known.id != release.id).then_some(release),
+            );
+        }
+        Ok(())
+    }
+
+    fn earlier(&self, now: &Request, month: Period, against: &Against) -> Result<Option<When>> {
+        let is_year = *against == Against::YearBefore;
+        let When::Days(days) = &now.when else {
+            let month = if is_year {
+                When::Month(Period::of(month.first_day().saturating_sub(1.year())))
+            } else {
+                When::UpTo(month.before()?)
+            };
+            let layouts = self.choose(&now.clone().during(month), None)?;
+            return layouts
+                .first()
+                .map(|layout| layout.release.period.parse().map(When::Month))
+                .transpose();
+        };
+        // Whole weeks, so that each day meets the same day of the week.
+        let span =
+            days.first().zip(days.last()).map_or(0, |(first, last)| (*last - *first).get_days());
+        let weeks = if is_year { 52 } else { span / 7 + 1 };
+        Ok(Some(When::Days(days.iter().map(|day| day.saturating_sub(weeks.weeks())).collect())))
+    }
+
+    fn pairs_of_periods(
+        &self,
+        now: &Request,
+        answer: &Answer<'_>,
+        other: &Request,
+        before: &Answer<'_>,
+    ) -> Result<std::result::Result<Pairs, Break>> {
+        let first = answer.releases[0];
+        let of_the_measure =
+            answer.releases.iter().filter(|release| release.product == first.product);
+        let mut compared = of_the_measure.chain(
+            before.releases.iter().filter(|release| release.product == before.releases[0].product),
+        );
+        if let Some(obstacle) =
+            compared.find_map(|release| Break::between(first, release, now.basis))
+        {
+            return Ok(Err(obstacle));
+        }
+        let mut pairs = match self.on_one_calendar(now, answer, other, before)? {
+            Ok(pairs) => pairs,
+            Err(obstacle) => return Ok(Err(obstacle)),
+        };
+        self.allow_for_crowds_next_door(now, other, answer, &mut pairs)?;
+        // Residents come from the customer file, which sees everybody alike.
+        if first.days().is_some() {
+            let chosen = &self.model.chosen;
+            #[expect(clippy::iter_over_hash_type, reason = "each is changed by itself")]
+            for Pair { before, now, .. } in pairs.values_mut() {
+                let of_size = chosen.size_of_change * (now.value() / before.value()).ln().abs();
+                *now = now
+                    .clone()
+                    .with_factor_error(Source::named("drift"), chosen.drift)
+                    .with_factor_error(Source::named("size of change"), of_size);
+            }
+        }
+        Ok(Ok(pairs))
+    }
+}
+
+/// The estimates that are whole on both sides; `relabel` gives one of the other side the labels of its partner.
+fn paired(
+    now: &Answer<'_>,
+    before: &Answer<'_>,
+    relabel: impl Fn(&[String]) -> Vec<String>,
+) -> Pairs {
+    let whole =
+        |estimate: &Estimate| estimate.published().filter(|_| !estimate.lacks_parts).cloned();
+    let earlier: HashMap<Vec<String>, &Estimate> =
+        before.estimates.iter().map(|estimate| (relabel(&estimate.labels), estimate)).collect();
+    let pair = |estimate: &Estimate| {
+        let pair = Pair {
+            before: whole(earlier.get(&estimate.labels)?)?,
+            now: whole(estimate)?,
+            days: None,
+        };
+        Some((estimate.labels.clone(), pair))
+    };
+    now.estimates.iter().filter_map(pair).collect()
+}

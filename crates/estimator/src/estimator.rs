@@ -1,0 +1,111 @@
+//! Answers a request: `lookup` picks the tables, `count` reads and adds their cells, and `ratios` divides.
+
+mod catchment;
+mod count;
+mod lookup;
+mod ratios;
+mod visitors;
+
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use error::Result;
+
+pub use self::catchment::{Catchment, PoolMembers};
+pub use self::count::hides_only_small_cells;
+pub use self::lookup::Layout;
+use crate::estimate::Answer;
+use crate::measure::Formula;
+use crate::model::Model;
+use crate::published::{Basis, Published, Table};
+use crate::request::{Form, Request, refusal};
+
+type Tables = Vec<Rc<dyn Table>>;
+
+/// The estimator over what one reader may see. It opens each release once, so keep it for a page or a statement.
+pub struct Estimator<'published> {
+    /// What it reads.
+    pub published: &'published dyn Published,
+    /// Its constants.
+    pub model: &'published Model,
+    /// By the id of the release.
+    opened: RefCell<BTreeMap<(String, Basis), Tables>>,
+    /// Whether a column has any number, by release, table and column.
+    columns: RefCell<BTreeMap<[String; 3], bool>>,
+}
+
+impl<'published> Estimator<'published> {
+    /// With the built-in constants.
+    ///
+    /// # Errors
+    /// As [`Model::built_in`].
+    pub fn new(published: &'published dyn Published) -> Result<Self> {
+        Ok(Self::with_model(published, Model::built_in()?))
+    }
+
+    /// With other constants, such as those that are being fitted.
+    #[must_use]
+    pub fn with_model(published: &'published dyn Published, model: &'published Model) -> Self {
+        Self { published, model, opened: RefCell::default(), columns: RefCell::default() }
+    }
+
+    /// The estimates of a request; none if no table that the reader may see can give them.
+    ///
+    /// # Errors
+    /// `I52` for a request that is wrong whatever is published; a fault when a release cannot be read.
+    pub fn estimate(&self, request: &Request) -> Result<Option<Answer<'published>>> {
+        request.check()?;
+        let Some(mut answer) = self.levels(request)? else { return Ok(None) };
+        if let Some(against) = &request.against {
+            self.compare(request, against, &mut answer)?;
+        }
+        Ok(Some(answer))
+    }
+
+    /// The same for somebody who needs to be told what is published instead.
+    ///
+    /// # Errors
+    /// As [`Self::estimate`]; `I52` too if no table can give them.
+    pub fn answer(&self, request: &Request) -> Result<Answer<'published>> {
+        if let Some(answer) = self.estimate(request)? {
+            return Ok(answer);
+        }
+        let name = request.measure.name;
+        let describe = |layout: &Layout<'_>| {
+            let keys: Vec<&str> = layout.keys().iter().map(|key| key.name()).collect();
+            format!(
+                "{} in {}",
+                if keys.is_empty() { "total".to_owned() } else { keys.join(" + ") },
+                layout.release.period
+            )
+        };
+        let mut layouts = self.layouts(request.measure, &request.when, request.basis)?;
+        if layouts.is_empty() {
+            layouts = self.layouts(request.measure, &crate::When::Newest, request.basis)?;
+        }
+        let mut offered: Vec<String> = layouts.iter().map(describe).collect();
+        offered.sort();
+        offered.dedup();
+        Err(if offered.is_empty() {
+            let products: Vec<&str> =
+                request.measure.counted().readings.iter().map(|reading| reading.product).collect();
+            refusal(format!("no release that you may see has `{name}`"))
+                .remedy(format!("it comes with the product `{}`", products.first().unwrap_or(&"")))
+        } else {
+            refusal(format!("`{name}` is not published in this form for {}", request.when))
+                .allowed(offered.join("; "))
+                .remedy("give each key of one of these a value, or make it a breakdown")
+        })
+    }
+
+    /// The estimates without their comparison.
+    pub(crate) fn levels(&self, request: &Request) -> Result<Option<Answer<'published>>> {
+        match (&request.measure.formula, request.form) {
+            (Formula::Quotient(quotient), _) => self.quotients(request, quotient),
+            (Formula::Counted(_), Form::Count) => self.count(request, None),
+            (Formula::Counted(_), Form::Share) => self.shares(request),
+            (Formula::Counted(_), Form::Index) => self.indexes(request),
+        }
+    }
+}

@@ -1,0 +1,296 @@
+//! Where the visitors of a place live, as shares of them all.
+//!
+//! The homes that send most visitors are near, and their brief visits are missed most often. So a home weighs a power of
+//! its visitors for each district. If half of all visitors are not seen, that power is 0.125, and a home with 1,600
+//! weighs 16^0.125 = 1.4 times as much as one with 100.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use error::Result;
+use publication::Manifest;
+use publication::dimension::Dimension;
+use publication::pools::Pools;
+
+use super::ratios::{Rest, unguarded_percentages};
+use super::{Estimator, Layout};
+use crate::estimate::{Estimate, State, Support};
+use crate::float;
+use crate::measure::{PEOPLE, Unit};
+use crate::model::Chosen;
+use crate::published::Basis;
+use crate::quantity::{Quantity, Source};
+use crate::request::{Filter, Request, When};
+
+/// The percentage of the visitors that retailers call the primary catchment.
+const PRIMARY: f64 = 70.0;
+
+/// The codes in each pool of one place, by its name.
+pub type PoolMembers = BTreeMap<String, Vec<String>>;
+
+/// The homes of one place's visitors.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Catchment<'published> {
+    /// Its release.
+    pub release: &'published Manifest,
+    /// Whom it counts.
+    pub basis: Basis,
+    /// The key of its homes.
+    pub by: Dimension,
+    /// The percentage of each published place or pool, those with most visitors for each place first.
+    pub homes: Vec<Estimate>,
+    /// The members of the pools.
+    pub pools: PoolMembers,
+    /// Whether its residents cannot be told apart, as in an own zone or where they lie in a pool.
+    pub has_residents: bool,
+}
+
+/// A table of places by home, with the totals and pools of its release.
+pub(super) struct Homes<'model> {
+    totals: BTreeMap<String, Support>,
+    pools: Option<Arc<Pools>>,
+    positions: BTreeMap<String, usize>,
+    sees_all_places: bool,
+    chosen: &'model Chosen,
+}
+
+/// The percentages of one place's homes, before the floor is applied to what each leaves.
+pub(super) struct HomeShares {
+    pub homes: Vec<Estimate>,
+    pub pools: PoolMembers,
+    pub has_residents: bool,
+}
+
+impl<'published> Estimator<'published> {
+    /// The catchment of a district, an authority or an own zone; none if the whole of its visitors is unknown.
+    ///
+    /// # Errors
+    /// A fault when a release cannot be read.
+    pub fn catchment(
+        &self,
+        key: Dimension,
+        place: &str,
+        when: &When,
+    ) -> Result<Option<Catchment<'published>>> {
+        let by = if key == Dimension::PresentLad { Dimension::Lad } else { Dimension::District };
+        let of_place = Request::new(&PEOPLE).during(when.clone()).only(key, [place]);
+        for layout in self
+            .choose(&of_place.clone().by(by), None)?
+            .iter()
+            .filter(|layout| layout.keys().len() == 2)
+        {
+            let mut parts = self.read(layout, &[Filter::new(key, [place])], Unit::People)?;
+            let home = usize::from(layout.keys()[1] == by);
+            for part in &mut parts {
+                part.labels = vec![part.labels.swap_remove(home)];
+            }
+            let shares = Homes::read(self, layout, &of_place.clone().by(key))?.shares(place, parts);
+            // One pool of all other places says nothing about where visitors live.
+            let is_telling = |shares: &HomeShares| {
+                shares.homes.len() > 1
+                    || shares.homes.iter().all(|home| !shares.pools.contains_key(&home.labels[0]))
+            };
+            if let Some(HomeShares { homes, pools, has_residents }) = shares.filter(is_telling) {
+                let homes = homes
+                    .into_iter()
+                    .map(Estimate::guarded)
+                    .filter(|home| home.state == State::Published)
+                    .collect();
+                return Ok(Some(Catchment {
+                    release: layout.release,
+                    basis: layout.basis,
+                    by,
+                    homes,
+                    pools,
+                    has_residents,
+                }));
+            }
+        }
+        Ok(None)
+    }
+
+    /// The pools of a place in a table of pairs; none if it has none.
+    ///
+    /// # Errors
+    /// A fault when the release cannot be read.
+    pub fn pool_members(
+        &self,
+        release: &Manifest,
+        table: &str,
+        place: &str,
+    ) -> Result<PoolMembers> {
+        let pools = self.published.pools(release)?.tables.remove(table);
+        Ok(pools
+            .and_then(|pools| Some(members(&pools, *pools.positions().get(place)?)))
+            .unwrap_or_default())
+    }
+}
+
+fn members(pools: &Pools, place: usize) -> PoolMembers {
+    let owned =
+        |(pool, codes): (String, Vec<&str>)| (pool, codes.into_iter().map(str::to_owned).collect());
+    pools.members(place).into_iter().map(owned).collect()
+}
+
+impl<'published> Homes<'published> {
+    /// `of_places` asks for the places that will be wanted, by place.
+    pub fn read(
+        estimator: &Estimator<'published>,
+        layout: &Layout<'published>,
+        of_places: &Request,
+    ) -> Result<Self> {
+        let mut request =
+            of_places.clone().of(&PEOPLE).during(When::Month(layout.release.period.parse()?));
+        request.basis = layout.basis;
+        let layouts = estimator.choose(&request, Some(layout.reading.product))?;
+        let mut totals = BTreeMap::new();
+        for of_totals in layouts.iter().filter(|other| other.keys().len() == 1) {
+            let published = estimator
+                .read(of_totals, &request.filters, Unit::People)?
+                .into_iter()
+                .filter(|total| total.state == State::Published);
+            totals.extend(published.map(|mut total| (total.labels.swap_remove(0), total.support)));
+        }
+        let pools = estimator.published.pools(layout.release)?.tables.remove(layout.table.name());
+        let positions = pools
+            .iter()
+            .flat_map(|pools| pools.positions())
+            .map(|(code, position)| (code.to_owned(), position))
+            .collect();
+        Ok(Self {
+            totals,
+            pools,
+            positions,
+            sees_all_places: estimator.published.sees_all_places(),
+            chosen: &estimator.model.chosen,
+        })
+    }
+
+    /// From the people of a place by home, each with its home as its only label.
+    pub fn shares(&self, place: &str, mut homes: Vec<Estimate>) -> Option<HomeShares> {
+        let pools = self
+            .pools
+            .as_ref()
+            .zip(self.positions.get(place))
+            .map(|(pools, place)| members(pools, *place))
+            .unwrap_or_default();
+        homes.retain(|home| home.state == State::Published);
+        let slots = self
+            .pools
+            .as_ref()
+            .zip(self.positions.get(place))
+            .map(|(pools, place)| pools.places()[*place].slots().len());
+        let is_complete = self.sees_all_places && slots == Some(homes.len());
+        // Hidden residents would pass for hidden visitors, who are missed far more often.
+        let is_shown = |home: &Estimate| {
+            home.labels[0] == place
+                || pools
+                    .get(&home.labels[0])
+                    .is_some_and(|members| members.iter().any(|code| code == place))
+        };
+        if slots.is_some() && !homes.iter().any(is_shown) {
+            return None;
+        }
+        let residents = homes
+            .iter()
+            .position(|home| home.labels[0] == place)
+            .map(|row| homes.remove(row).support);
+        let total = self.totals.get(place).map(|total| {
+            residents.map_or(*total, |residents| Support {
+                number: total.number - residents.number,
+                number_noise: total.number_noise.hypot(residents.number_noise),
+                customers: total.customers - residents.customers,
+                customers_noise: total.customers_noise.hypot(residents.customers_noise),
+                ..*total
+            })
+        });
+        let rest =
+            if is_complete { Rest::NOBODY } else { Rest::of(&mut homes, false, total.as_ref())? };
+        let density = |home: &Estimate| {
+            home.support.number / float(pools.get(&home.labels[0]).map_or(1, Vec::len).max(1))
+        };
+        homes.sort_by(|first, second| density(second).total_cmp(&density(first)));
+        // Hidden homes keep their people, and are taken for half as dense as any that is published.
+        let hidden_density = density(homes.last()?) / 2.0;
+        if residents.is_some() {
+            let (seen, estimated) = homes.iter().fold((0.0, 0.0), |(seen, estimated), home| {
+                (seen + home.support.number, estimated + home.value().unwrap_or_default())
+            });
+            let power = self.chosen.tilt * (1.0 - seen / estimated).max(0.0);
+            let power = Quantity::exact(power).with_error(
+                Source::named("tilt"),
+                power,
+                (self.chosen.tilt_at_most - 1.0) * power,
+            );
+            for home in &mut homes {
+                let relative = density(home) / hidden_density;
+                home.quantity = home.published().map(|people| {
+                    people.combine(&power, |people, power| people * relative.powf(power))
+                });
+            }
+        }
+        Some(HomeShares {
+            homes: unguarded_percentages(homes, &rest),
+            pools,
+            has_residents: residents.is_none(),
+        })
+    }
+}
+
+impl Catchment<'_> {
+    /// The first homes that together have 70 % of the visitors, or else all that are published.
+    #[must_use]
+    pub fn core(&self) -> &[Estimate] {
+        let mut reached = 0.0;
+        let is_needed = |home: &&Estimate| {
+            let is_needed = reached < PRIMARY;
+            reached += home.value().unwrap_or_default();
+            is_needed
+        };
+        &self.homes[..self.homes.iter().take_while(is_needed).count()]
+    }
+
+    /// The percentage of the core.
+    #[must_use]
+    pub fn core_share(&self) -> Estimate {
+        Estimate::joint_share(self.core().to_vec())
+    }
+
+    /// Whether the core has its 70 %.
+    #[must_use]
+    pub fn is_core_whole(&self) -> bool {
+        self.core().iter().filter_map(Estimate::value).sum::<f64>() >= PRIMARY
+    }
+
+    /// The places of a home, which may be a pool.
+    pub fn members<'home>(&'home self, home: &'home Estimate) -> impl Iterator<Item = &'home str> {
+        self.pools.get(&home.labels[0]).unwrap_or(&home.labels).iter().map(String::as_str)
+    }
+
+    /// The percentage of the visitors who live in some places. A pool that lies partly in them counts by its members, and
+    /// the range allows for none and for all of it, and for the homes that are not published.
+    #[must_use]
+    pub fn share_living_in(&self, is_inside: impl Fn(&str) -> bool) -> Estimate {
+        let (mut inside, mut partly_below, mut partly_above) = (Vec::new(), 0.0, 0.0);
+        for home in &self.homes {
+            let part = float(self.members(home).filter(|code| is_inside(code)).count())
+                / float(self.members(home).count().max(1));
+            let percent = home.value().unwrap_or_default();
+            if part > 0.0 {
+                partly_below += if part < 1.0 { part * percent } else { 0.0 };
+                partly_above += (1.0 - part) * percent;
+                let mut share = home.clone().times(part);
+                share.support.customers *= part;
+                inside.push(share);
+            }
+        }
+        let unlisted =
+            (100.0 - self.homes.iter().filter_map(Estimate::value).sum::<f64>()).max(0.0);
+        let mut share = Estimate::joint_share(inside);
+        share.quantity = share.quantity.map(|quantity| {
+            quantity.with_error(Source::named("pools"), partly_below, partly_above + unlisted)
+        });
+        Estimate { unit: Unit::Percent, ..share }
+    }
+}

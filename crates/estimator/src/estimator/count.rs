@@ -1,0 +1,278 @@
+//! Reads the cells of a request from its tables, estimates each, and adds up those that the request does not tell apart.
+
+use std::collections::{BTreeSet, HashMap};
+
+use error::Result;
+use publication::dimension::Dimension;
+use publication::{ANY, Manifest, OTHER};
+
+use super::visitors::Division;
+use super::{Estimator, Layout};
+use crate::estimate::{Answer, Estimate, State, Support, mean};
+use crate::float;
+use crate::measure::{OverDays, Unit};
+use crate::model::{Origin, is_place};
+use crate::published::Cell;
+use crate::request::{Filter, Request, When, are_alike};
+
+impl<'published> Estimator<'published> {
+    /// The counts of a request; with `product`, from that one alone.
+    pub(crate) fn count(
+        &self,
+        request: &Request,
+        product: Option<&str>,
+    ) -> Result<Option<Answer<'published>>> {
+        let layouts = self.choose(request, product)?;
+        let Some(newest) = layouts.first() else { return Ok(None) };
+        let mut answer = Answer {
+            by: request.by.iter().map(|key| key_in(newest, *key)).collect(),
+            estimates: Vec::new(),
+            releases: layouts.iter().map(|layout| layout.release).collect(),
+            table: newest.table.name().to_owned(),
+            column: newest.reading.column,
+            basis: newest.basis,
+            against: None,
+            covers_of_one_person: newest.record().and_then(|record| {
+                let sum =
+                    record.sums.iter().find(|sum| sum.measure.name() == newest.reading.column)?;
+                sum.clipped_at.or(sum.cap)
+            }),
+        };
+        let (mut groups, mut positions) =
+            (Vec::<(Vec<String>, Vec<Estimate>)>::new(), HashMap::new());
+        let is_summed = is_summed(request, newest);
+        let mut found: BTreeSet<(Dimension, String)> = BTreeSet::new();
+        // Adults and customers are never added together.
+        for layout in layouts.iter().rev().filter(|layout| layout.basis == newest.basis) {
+            let position_of =
+                |key: Dimension| layout.keys().iter().position(|other| are_alike(*other, key));
+            let by: Vec<usize> = request.by.iter().filter_map(|key| position_of(*key)).collect();
+            for mut cell in self.estimated_cells(request, layout, &mut answer.releases)? {
+                let labels: Vec<String> =
+                    by.iter().map(|position| cell.labels[*position].clone()).collect();
+                if !is_summed {
+                    cell.labels = labels;
+                    answer.estimates.push(cell);
+                    continue;
+                }
+                found.extend(layout.keys().iter().copied().zip(cell.labels.iter().cloned()));
+                let position = *positions.entry(labels).or_insert_with_key(|labels| {
+                    groups.push((labels.clone(), Vec::new()));
+                    groups.len() - 1
+                });
+                groups[position].1.push(cell);
+            }
+        }
+        let add_up = |(labels, parts)| add_up(request, newest, &found, labels, parts);
+        answer.estimates.extend(groups.into_iter().map(add_up));
+        Ok(Some(answer))
+    }
+
+    /// The cells of one table that a request selects, each with all its labels.
+    fn estimated_cells(
+        &self,
+        request: &Request,
+        layout: &Layout<'published>,
+        releases: &mut Vec<&'published Manifest>,
+    ) -> Result<Vec<Estimate>> {
+        let filters = filters_in(request, layout);
+        let Some(division) = Division::of(request, layout) else {
+            return self.read(layout, &filters, request.measure.unit);
+        };
+        // The parts of a place's visitors depend on each other, so all are read.
+        let of_places: Vec<Filter> =
+            filters.iter().filter(|filter| filter.key != division.key).cloned().collect();
+        let mut cells = self.read(layout, &of_places, request.measure.unit)?;
+        releases.extend(self.scale_to_visitors(request, layout, division, &mut cells)?);
+        if let Some(wanted) = filters.iter().find(|filter| filter.key == division.key) {
+            cells.retain(|cell| wanted.labels.contains(&cell.labels[division.key_position]));
+        }
+        Ok(cells)
+    }
+
+    /// The estimate of each selected cell of a table.
+    pub(crate) fn read(
+        &self,
+        layout: &Layout<'_>,
+        filters: &[Filter],
+        unit: Unit,
+    ) -> Result<Vec<Estimate>> {
+        let labels: Vec<Vec<&str>> = filters
+            .iter()
+            .map(|filter| filter.labels.iter().map(String::as_str).collect())
+            .collect();
+        let selection: Vec<_> =
+            filters.iter().zip(&labels).map(|(filter, labels)| (filter.key, &labels[..])).collect();
+        let mut cells = layout.table.cells(layout.reading.column, &selection)?;
+        // `any` is the whole of which the other rows are parts, and `other` is what small rows leave over.
+        cells.retain(|cell| cell.labels.iter().all(|label| label != ANY && label != OTHER));
+        let origin =
+            Origin::new(layout.release, layout.table.name(), layout.keys(), layout.reading.column);
+        let days = layout
+            .release
+            .days()
+            .filter(|_| layout.reading.times_days)
+            .map(|days| float(days.loaded));
+        let small_at_most = layout
+            .record()
+            .filter(|record| !record.left_out && hides_only_small_cells(layout.release));
+        let small_at_most = small_at_most.map(publication::MarginalRecord::hidden_at_most);
+        let estimate = |cell: Cell| {
+            let estimate = self.estimate_of(&origin, cell, unit, small_at_most);
+            if let Some(days) = days { estimate.times(days) } else { estimate }
+        };
+        Ok(cells.into_iter().map(estimate).collect())
+    }
+
+    /// `small_at_most` is the most customers that a hidden cell has, if that is known.
+    fn estimate_of(
+        &self,
+        origin: &Origin<'_>,
+        cell: Cell,
+        unit: Unit,
+        small_at_most: Option<f64>,
+    ) -> Estimate {
+        let quantity = self.model.estimate(origin, &cell);
+        let weight = cell.weight.unwrap_or(1.0);
+        let mut support = Support { floor: origin.release.floor.into(), ..Support::default() };
+        if let Some(people) = cell.people {
+            (support.customers, support.customers_noise) =
+                (people.value / weight, (people.value - people.lo) / weight);
+        }
+        if let Some(measured) = cell.measured {
+            (support.number, support.number_noise) =
+                (measured.interval.value, measured.interval.value - measured.interval.lo);
+        }
+        let state = match (&quantity, cell.people, small_at_most) {
+            (Some(_), ..) => State::Published,
+            _ if cell.is_missing => State::NotMeasured,
+            (None, None, Some(most)) => {
+                support.customers = most / 2.0;
+                State::TooSmall
+            }
+            // Its people are published, so the sum is under its own threshold.
+            (None, Some(_), Some(_)) => State::TooSmall,
+            (None, _, None) => State::Withheld,
+        };
+        Estimate {
+            quantity,
+            support,
+            is_lower_bound: cell.measured.is_some_and(|measured| measured.range_high.is_none()),
+            is_near_threshold: cell.is_near_threshold && state == State::Published,
+            outage: cell.outage,
+            place_error: cell.place_error,
+            ..Estimate::absent(cell.labels, state, unit)
+        }
+    }
+}
+
+/// A release does not say why a cell is hidden. But if it suppressed nothing, and withholds no place or site that was
+/// listed as sensitive, only the threshold is left. Stays skip a sensitive mast and withhold no place.
+#[must_use]
+pub fn hides_only_small_cells(release: &Manifest) -> bool {
+    let is_of_stays_alone = release.snapshot.split(' ').next() == Some("stays");
+    release.cells_withdrawn == 0
+        && (release.markings() == 0 || is_of_stays_alone || release.days().is_none())
+}
+
+/// The key that a table has for one of a request.
+fn key_in(layout: &Layout<'_>, key: Dimension) -> Dimension {
+    layout.keys().iter().copied().find(|other| are_alike(*other, key)).unwrap_or(key)
+}
+
+/// The filters and days of a request, as a table has their keys and labels. The most selective comes first.
+fn filters_in(request: &Request, layout: &Layout<'_>) -> Vec<Filter> {
+    let translate = |filter: &Filter| {
+        let key = key_in(layout, filter.key);
+        let label = |label: &String| match key {
+            Dimension::GenderPlus => format!("{}+", label.trim_end_matches('+')),
+            Dimension::Gender => label.trim_end_matches('+').to_owned(),
+            _ => label.clone(),
+        };
+        Filter::new(key, filter.labels.iter().map(label))
+    };
+    let mut filters: Vec<Filter> = request.filters.iter().map(translate).collect();
+    filters.sort_by_key(|filter| !is_place(filter.key));
+    if let When::Days(days) = &request.when
+        && layout.keys().contains(&Dimension::Day)
+    {
+        filters.push(Filter::new(Dimension::Day, days.iter().map(ToString::to_string)));
+    }
+    filters
+}
+
+/// The filters whose labels are added up.
+fn summed_filters(request: &Request, layout: &Layout<'_>) -> Vec<Filter> {
+    let mut filters = filters_in(request, layout);
+    filters.retain(|filter| {
+        filter.labels.len() > 1 && request.by.iter().all(|key| !are_alike(*key, filter.key))
+    });
+    filters
+}
+
+fn is_summed(request: &Request, layout: &Layout<'_>) -> bool {
+    let is_one_day = matches!(&request.when, When::Days(days) if days.len() == 1);
+    let adds = |key: &Dimension| *key != Dimension::Day || !is_one_day;
+    layout.keys_to_add(request).iter().any(adds) || !summed_filters(request, layout).is_empty()
+}
+
+/// One estimate from its parts. `found` has every label that any cell of the request had.
+fn add_up(
+    request: &Request,
+    layout: &Layout<'_>,
+    found: &BTreeSet<(Dimension, String)>,
+    labels: Vec<String>,
+    mut parts: Vec<Estimate>,
+) -> Estimate {
+    let (over_days, added, summed) = (
+        request.measure.counted().over_days,
+        layout.keys_to_add(request),
+        summed_filters(request, layout),
+    );
+    // A month is its measured days, and so is a mean. Only a sum of named days lacks the others.
+    let lacks_other_days = over_days == OverDays::Sum && matches!(request.when, When::Days(_));
+    let is_by_day = added.iter().any(|key| [Dimension::Day, Dimension::DayType].contains(key));
+    if is_by_day && !lacks_other_days && parts.iter().any(|part| part.state != State::NotMeasured) {
+        parts.retain(|part| part.state != State::NotMeasured);
+    }
+    let is_needed = |filter: &&Filter| filter.key != Dimension::Day || lacks_other_days;
+    let is_absent = |filter: &Filter| {
+        filter.labels.iter().any(|label| !found.contains(&(filter.key, label.clone())))
+    };
+    let lacks_label = summed.iter().filter(is_needed).any(is_absent);
+    let lacks_pairs = layout.is_of_pairs() && !has_all_pairs(layout, &added, &summed, parts.len());
+    let is_mean = over_days == OverDays::Mean && added.contains(&Dimension::Day);
+    let days: BTreeSet<&String> = layout
+        .keys()
+        .iter()
+        .position(|key| *key == Dimension::Day)
+        .into_iter()
+        .flat_map(|day| parts.iter().filter_map(move |part| part.labels.get(day)))
+        .collect();
+    let parts_a_day = float(parts.len()) / float(days.len().max(1));
+    let mut sum =
+        if is_mean { mean(labels, parts).times(parts_a_day) } else { Estimate::sum(labels, parts) };
+    sum.lacks_parts |= lacks_label || lacks_pairs;
+    sum
+}
+
+/// Whether a sum from a table of pairs has all its cells. Hidden ones have no row, so they are counted.
+fn has_all_pairs(
+    layout: &Layout<'_>,
+    added: &[Dimension],
+    summed: &[Filter],
+    parts: usize,
+) -> bool {
+    let hides_nothing = layout.record().is_some_and(|record| {
+        record.cells_released + record.cells_missing >= record.cells_in_code_list
+    });
+    let labels_of = |key: &Dimension| {
+        if is_place(*key) { None } else { layout.labels(*key).ok().map(|labels| labels.len()) }
+    };
+    let expected: Option<usize> = added
+        .iter()
+        .map(labels_of)
+        .chain(summed.iter().map(|filter| Some(filter.labels.len())))
+        .product();
+    hides_nothing || expected == Some(parts)
+}

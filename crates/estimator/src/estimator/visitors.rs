@@ -1,0 +1,142 @@
+//! Gives the visitors of a place one number, however they are divided.
+//!
+//! Footfall weighs each phone for its silences, so it is the best count of visitors. Tables by segment, frequency or home
+//! have only the people who were seen. They give the shares, and footfall gives the total.
+//!
+//! Example: footfall has 50,000 visitors. After their corrections, workers and other visitors are 12,000 and 28,000,
+//! so they are stated as 15,000 and 35,000.
+
+use std::collections::BTreeMap;
+
+use error::Result;
+use publication::Manifest;
+use publication::dimension::Dimension;
+use publication::dimension::bands::{PASSER, STAYERS};
+
+use super::catchment::Homes;
+use super::ratios::{Rest, unguarded_percentages};
+use super::{Estimator, Layout};
+use crate::estimate::Estimate;
+use crate::measure::{Residents, VISITORS};
+use crate::request::{Request, When};
+
+/// A table that divides the people of each place by one key.
+#[derive(Clone, Copy)]
+pub(super) struct Division {
+    pub key: Dimension,
+    pub key_position: usize,
+    place_key: Dimension,
+    place_position: usize,
+}
+
+impl Division {
+    /// How a table divides visitors, if it does.
+    pub fn of(request: &Request, layout: &Layout<'_>) -> Option<Self> {
+        let residents = request.measure.counted().residents;
+        let (keys, is_of_seen) = (layout.keys(), layout.reading.column == "people");
+        let place_position = keys.iter().position(|key| request.measure.subjects.contains(key));
+        let place_position = place_position
+            .filter(|_| keys.len() == 2 && is_of_seen && residents != Residents::NotToldApart)?;
+        let (key_position, place_key) = (1 - place_position, keys[place_position]);
+        let key = keys[key_position];
+        let divides = match key {
+            Dimension::Segment | Dimension::ZoneSegment => true,
+            Dimension::District => place_key == Dimension::PresentIn,
+            Dimension::VisitFrequency => layout.release.properties().counts_non_residents(),
+            _ => false,
+        };
+        divides.then_some(Self { key, key_position, place_key, place_position })
+    }
+}
+
+impl<'published> Estimator<'published> {
+    /// Scales the cells without residents to the visitors of their place, where those are published. Returns the
+    /// releases of these totals.
+    pub(super) fn scale_to_visitors(
+        &self,
+        request: &Request,
+        layout: &Layout<'published>,
+        division: Division,
+        cells: &mut Vec<Estimate>,
+    ) -> Result<Vec<&'published Manifest>> {
+        let Division { key, key_position, place_key, place_position } = division;
+        let mut of_places = request
+            .without(|other| other != place_key)
+            .by(place_key)
+            .during(When::Month(layout.release.period.parse()?));
+        of_places.basis = layout.basis;
+        // In an authority, a person may be a worker of one district and a visitor of another.
+        let has_totals = place_key != Dimension::PresentLad || key == Dimension::VisitFrequency;
+        let of_totals = of_places.clone().of(&VISITORS);
+        // Without footfall, the total is itself a sum of such parts, and would be scaled to itself without end.
+        let layouts = self.choose(&of_totals, None)?;
+        let is_whole = layouts.iter().all(|layout| Division::of(&of_totals, layout).is_none());
+        let totals = if has_totals && is_whole { self.count(&of_totals, None)? } else { None };
+        let totals = totals.filter(|totals| {
+            let release = totals.releases[0];
+            totals.basis == layout.basis
+                && release.days() == layout.release.days()
+                && release.properties().counts_non_residents()
+        });
+        let total_of: BTreeMap<&str, &Estimate> = totals
+            .iter()
+            .flat_map(|totals| &totals.estimates)
+            .map(|total| (total.labels[0].as_str(), total))
+            .collect();
+        let homes = (key == Dimension::District)
+            .then(|| Homes::read(self, layout, &of_places))
+            .transpose()?;
+
+        let mut rows_of: BTreeMap<String, Vec<usize>> = BTreeMap::new();
+        for (row, cell) in cells.iter().enumerate() {
+            rows_of.entry(cell.labels[place_position].clone()).or_default().push(row);
+        }
+        let mut is_kept = vec![true; cells.len()];
+        let keeps_residents = request.measure.counted().residents == Residents::Included;
+        for (place, rows) in rows_of {
+            let parts: Vec<Estimate> = rows
+                .iter()
+                .map(|row| Estimate {
+                    labels: vec![cells[*row].labels[key_position].clone()],
+                    ..cells[*row].clone()
+                })
+                .collect();
+            let is_visiting =
+                |part: &Estimate| ![STAYERS[0], PASSER, &place].contains(&part.labels[0].as_str());
+            // Where the residents lie in a pool, no home is known to be without them.
+            let tells_residents =
+                homes.is_none() || parts.iter().any(|part| part.labels[0] == place);
+            for (row, part) in rows.iter().zip(&parts) {
+                is_kept[*row] = keeps_residents || tells_residents && is_visiting(part);
+            }
+            let shares = if let Some(homes) = &homes {
+                homes
+                    .shares(&place, parts)
+                    .filter(|shares| !shares.has_residents)
+                    .map(|shares| shares.homes)
+            } else {
+                let mut parts: Vec<Estimate> = parts.into_iter().filter(is_visiting).collect();
+                Rest::of(&mut parts, true, None).map(|rest| unguarded_percentages(parts, &rest))
+            };
+            let Some(total) = total_of.get(place.as_str()).and_then(|total| total.published())
+            else {
+                continue;
+            };
+            for share in shares.iter().flatten() {
+                let row =
+                    rows.iter().find(|row| cells[**row].labels[key_position] == share.labels[0]);
+                if let Some((row, percent)) = row.zip(share.published()) {
+                    cells[*row].quantity =
+                        Some(percent.combine(total, |percent, total| percent / 100.0 * total));
+                }
+            }
+        }
+        let mut is_kept = is_kept.into_iter();
+        cells.retain(|_| is_kept.next().unwrap_or(true));
+        let others = totals
+            .into_iter()
+            .flat_map(|totals| totals.releases)
+            .filter(|release| release.id != layout.release.id);
+        Ok(others.collect())
+    }
+}

@@ -1,0 +1,48 @@
+//! The one estimator: it turns published measurements into the answers that pages, SQL, HTTP and the command show.
+//!
+//! 1. A [`Request`] names a [`Measure`], places or sites, a period, breakdowns and perhaps a comparison.
+//! 2. [`Estimator`] picks the table among those that the reader may see ([`Published`]).
+//! 3. The [`Model`] corrects each cell, and gives it its sources of error ([`Quantity`]).
+//! 4. Sums, shares, indexes and changes carry these sources along, so what two figures share cancels.
+//!
+//! Guarantee: it reads published figures alone and costs no budget. It states no hidden cell, and no share whose rest
+//! may be fewer people than the floor. Manual: docs/estimates.md.
+//!
+//! Only Quorate's own crates use this one, and its items may change in any version.
+
+#![doc(hidden)]
+
+mod calendar;
+mod compare;
+pub mod crowd;
+mod estimate;
+mod estimator;
+pub mod finding;
+pub mod measure;
+pub mod model;
+mod published;
+mod quantity;
+mod request;
+mod sheet;
+#[cfg(test)]
+mod tests;
+pub mod tidy;
+
+pub use self::calendar::measured_days;
+pub use self::compare::{Break, Change, Comparison};
+pub use self::estimate::{Answer, Estimate, Figure, State};
+pub use self::estimator::{Catchment, Estimator, Layout, PoolMembers, hides_only_small_cells};
+pub use self::measure::Measure;
+pub use self::model::Model;
+pub use self::published::{Basis, Cell, Measured, Published, Selection, Table};
+pub use self::quantity::{Quantity, Source};
+pub use self::request::{Against, Filter, Form, Request, When};
+pub use self::sheet::SheetTable;
+
+/// The standard deviations on each side of a range that holds 95 times in 100.
+pub const Z95: f64 = 1.96;
+
+/// A count as a floating-point number.
+pub(crate) fn float(count: impl TryInto<u32>) -> f64 {
+    count.try_into().map_or(f64::from(u32::MAX), f64::from)
+}

@@ -1,0 +1,461 @@
+//! Every measure, declared once: a buyer's name, its definition, the published columns that give it, and what it adds over.
+
+use publication::dimension::Dimension as D;
+use publication::dimension::Dimension;
+use serde::Serialize;
+
+/// Something that can be estimated.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct Measure {
+    /// Its name in requests, and that of its column in SQL.
+    pub name: &'static str,
+    /// What it counts, in a sentence.
+    pub definition: &'static str,
+    /// What its numbers are.
+    pub unit: Unit,
+    /// The keys that name what it is about: a place at any level, or a site.
+    pub subjects: &'static [Dimension],
+    pub(crate) formula: Formula,
+}
+
+/// What numbers are, which decides their digits and limits.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum Unit {
+    /// Different people, who are never fewer than the floor.
+    People,
+    /// Any other amount.
+    Count,
+    /// From 0 to 100.
+    Percent,
+    /// 100 is as among everybody.
+    Index,
+    /// An amount for each person or trip.
+    Mean,
+}
+
+impl Unit {
+    /// The digits after the point.
+    #[must_use]
+    pub const fn decimals(self) -> u8 {
+        match self {
+            Self::People | Self::Count | Self::Index => 0,
+            Self::Percent | Self::Mean => 2,
+        }
+    }
+}
+
+#[derive(Debug)]
+pub(crate) enum Formula {
+    Counted(Counted),
+    Quotient(Quotient),
+}
+
+/// A measure that is a published cell, or a sum of them.
+#[derive(Debug)]
+pub(crate) struct Counted {
+    /// The best first.
+    pub readings: &'static [Reading],
+    pub over_days: OverDays,
+    /// The keys whose cells have nothing in common. Each divides a whole, so it has shares.
+    pub parts: &'static [Dimension],
+    /// Further keys that it adds over.
+    pub also_adds_over: &'static [Dimension],
+    /// The people on whom an index rests, the best first.
+    pub index_bases: &'static [&'static Measure],
+    pub residents: Residents,
+}
+
+/// One measure divided by another.
+#[derive(Debug)]
+pub(crate) struct Quotient {
+    pub of: &'static Measure,
+    pub over: &'static Measure,
+    /// Whether the divisor is that of all sites together.
+    pub over_all_sites: bool,
+    /// Whether it is divided by the measured days too.
+    pub is_daily: bool,
+}
+
+/// How the days of a period make its figure.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum OverDays {
+    Sum,
+    Mean,
+    /// Different people: a person of several days counts once, so days cannot be put together.
+    Distinct,
+}
+
+/// How a measure treats the people who live in the place that it is about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Residents {
+    /// Its cells are taken as they are.
+    NotToldApart,
+    /// Where a table tells them from the others, those others are [`VISITORS`], and get that measure's total.
+    Included,
+    /// The same without their rows.
+    LeftOut,
+}
+
+/// A published column.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Reading {
+    pub product: &'static str,
+    pub column: &'static str,
+    /// Its table must have one of these keys, if there are any.
+    pub needs: &'static [Dimension],
+    /// Its table must have none of these.
+    pub refuses: &'static [Dimension],
+    /// Whether it is of an average day, and the measure is of all days.
+    pub times_days: bool,
+}
+
+const fn read(product: &'static str, column: &'static str) -> Reading {
+    Reading { product, column, needs: &[], refuses: &[], times_days: false }
+}
+
+impl Reading {
+    const fn by(self, needs: &'static [Dimension]) -> Self {
+        Self { needs, ..self }
+    }
+
+    const fn for_all_days(self) -> Self {
+        Self { times_days: true, refuses: &[D::Hour, D::Daypart, D::DayType], ..self }
+    }
+}
+
+const PEOPLE_COLUMN: &str = "people";
+const ROWS: &str = "rows";
+const AVERAGE_DAY: &str = "average_day";
+
+const HOMES: &[Dimension] = &[D::District, D::Lad, D::Sector, D::Area, D::Region];
+const PLACES: &[Dimension] = &[D::PresentIn, D::PresentLad, D::Zone];
+const SITES: &[Dimension] = &[D::Site, D::Category, D::Brand, D::List];
+const ORIGINS: &[Dimension] = &[D::Origin, D::OriginLad];
+const DAY: &[Dimension] = &[D::Day];
+const SEGMENTS: &[Dimension] = &[D::Segment, D::ZoneSegment];
+
+/// What each person has one value of.
+const GROUPS: &[Dimension] =
+    &[D::AgeBand, D::GenderPlus, D::Gender, D::Sector, D::District, D::Area, D::Lad, D::Region];
+
+/// The same, and what each person has one value of in a place.
+const GROUPS_IN_A_PLACE: &[Dimension] = &[
+    D::AgeBand,
+    D::GenderPlus,
+    D::Gender,
+    D::District,
+    D::Area,
+    D::Lad,
+    D::HomeDistance,
+    D::Segment,
+    D::VisitFrequency,
+];
+
+const PARTS_OF_TRIPS: &[Dimension] = &[
+    D::Origin,
+    D::OriginLad,
+    D::Destination,
+    D::DestinationLad,
+    D::Daypart,
+    D::Purpose,
+    D::DistanceBand,
+    D::OriginActivity,
+    D::DestinationActivity,
+];
+
+const DIFFERENT: Counted = Counted {
+    readings: &[],
+    over_days: OverDays::Distinct,
+    parts: &[],
+    also_adds_over: &[],
+    index_bases: &[],
+    residents: Residents::NotToldApart,
+};
+const ADDED: Counted = Counted { over_days: OverDays::Sum, ..DIFFERENT };
+const DAILY: Counted = Counted { over_days: OverDays::Mean, ..DIFFERENT };
+
+/// Declares each measure as a static with its definition as its documentation, and lists them all.
+macro_rules! measures {
+    ($($item:ident $name:literal, $unit:ident, $subjects:expr, $definition:literal => $formula:ident $declared:expr;)*) => {
+        $(
+            #[doc = $definition]
+            pub static $item: Measure = Measure {
+                name: $name,
+                definition: $definition,
+                unit: Unit::$unit,
+                subjects: $subjects,
+                formula: Formula::$formula($declared),
+            };
+        )*
+
+        /// All measures.
+        pub static ALL: &[&Measure] = &[$(&$item),*];
+    };
+}
+
+measures! {
+    RESIDENTS "residents", People, HOMES,
+    "Adults who live in a place."
+    => Counted Counted { readings: &[read("residents", PEOPLE_COLUMN)], parts: GROUPS, ..DIFFERENT };
+
+    PRESENT "present", Count, PLACES,
+    "People who are in a place at one instant, residents included: at an hour of an average day, or of a date."
+    => Counted Counted {
+        readings: &[read("present_population", AVERAGE_DAY), read("daily_presence", PEOPLE_COLUMN)],
+        ..DAILY
+    };
+
+    PRESENT_ON_ANY_DAY "present_on_any_day", People, PLACES,
+    "Different people who were in a place at an hour on at least one day."
+    => Counted Counted { readings: &[read("present_population", PEOPLE_COLUMN)], ..DIFFERENT };
+
+    ACTIVE_PHONES "active_phones", Count, PLACES,
+    "Phones that use the network in a place during an hour of an average day; more people are there."
+    => Counted Counted { readings: &[read("presence", AVERAGE_DAY)], ..DAILY };
+
+    ACTIVE_ON_ANY_DAY "active_on_any_day", People, PLACES,
+    "Different phones that used the network in a place during an hour on at least one day."
+    => Counted Counted { readings: &[read("presence", PEOPLE_COLUMN)], ..DIFFERENT };
+
+    PEOPLE "people", People, PLACES,
+    "Different people who stayed in a place for 15 minutes or more, residents included."
+    => Counted Counted {
+        readings: &[
+            read("visitors", PEOPLE_COLUMN),
+            read("zone_visitors", PEOPLE_COLUMN),
+            read("profiles", PEOPLE_COLUMN),
+            read("catchment", PEOPLE_COLUMN),
+        ],
+        parts: GROUPS_IN_A_PLACE,
+        index_bases: &[&PEOPLE, &RESIDENTS],
+        residents: Residents::Included,
+        ..DIFFERENT
+    };
+
+    STAYS "stays", Count, PLACES,
+    "Stays of 15 minutes or more in a place, those at home included; a stay ends at midnight."
+    => Counted Counted {
+        readings: &[read("visitors", ROWS), read("zone_visitors", ROWS)],
+        parts: &[D::Dwell, D::Segment],
+        also_adds_over: &[D::PresentIn],
+        ..ADDED
+    };
+
+    VISITORS "visitors", People, PLACES,
+    "Different people who stayed in a place and live elsewhere, those who work there included."
+    => Counted Counted {
+        readings: &[
+            read("footfall", ROWS),
+            read("zone_footfall", ROWS),
+            read("footfall_profiles", ROWS),
+            read("footfall", PEOPLE_COLUMN),
+            read("zone_footfall", PEOPLE_COLUMN),
+            read("footfall_profiles", PEOPLE_COLUMN),
+            read("visitors", PEOPLE_COLUMN).by(SEGMENTS),
+            read("zone_visitors", PEOPLE_COLUMN).by(SEGMENTS),
+            read("catchment", PEOPLE_COLUMN).by(&[D::District]),
+        ],
+        parts: GROUPS_IN_A_PLACE,
+        index_bases: &[&PEOPLE, &RESIDENTS],
+        residents: Residents::LeftOut,
+        ..DIFFERENT
+    };
+
+    VISITS "visits", Count, PLACES,
+    "The visitors of each day, added up: a person makes one visit a day at most, and to each of several places."
+    => Counted Counted {
+        readings: &[
+            read("footfall", AVERAGE_DAY).for_all_days(),
+            read("zone_footfall", AVERAGE_DAY).for_all_days(),
+            read("footfall_profiles", AVERAGE_DAY).for_all_days(),
+            read("footfall", ROWS).by(DAY),
+            read("zone_footfall", ROWS).by(DAY),
+        ],
+        parts: &[D::Dwell],
+        also_adds_over: &[D::PresentIn, D::Zone],
+        ..ADDED
+    };
+
+    DAILY_VISITORS "daily_visitors", Count, PLACES,
+    "Visitors on an average day; by hour or part of the day, those who are there then."
+    => Counted Counted {
+        readings: &[
+            read("footfall", AVERAGE_DAY),
+            read("zone_footfall", AVERAGE_DAY),
+            read("footfall_profiles", AVERAGE_DAY),
+            read("footfall", ROWS).by(DAY),
+            read("zone_footfall", ROWS).by(DAY),
+        ],
+        parts: &[D::Dwell],
+        ..DAILY
+    };
+
+    VISITOR_HOURS "visitor_hours", Count, PLACES,
+    "The hours that visitors spend in a place on an average day."
+    => Counted Counted {
+        readings: &[read("footfall", AVERAGE_DAY).by(&[D::Hour]), read("zone_footfall", AVERAGE_DAY).by(&[D::Hour])],
+        parts: &[D::Hour],
+        ..DAILY
+    };
+
+    TRIPS "trips", Count, ORIGINS,
+    "Ways from one stay to the next, 500 m or more away; most of those under 2 km are missed."
+    => Counted Counted {
+        readings: &[read("trips", ROWS)],
+        parts: PARTS_OF_TRIPS,
+        also_adds_over: &[D::DayType],
+        ..ADDED
+    };
+
+    DAILY_TRIPS "daily_trips", Count, ORIGINS,
+    "Trips on an average day."
+    => Counted Counted { readings: &[read("trips", AVERAGE_DAY)], parts: PARTS_OF_TRIPS, ..DAILY };
+
+    TRAVELLERS "travellers", People, ORIGINS,
+    "Different people who made a trip."
+    => Counted Counted { readings: &[read("trips", PEOPLE_COLUMN)], ..DIFFERENT };
+
+    KILOMETRES "kilometres", Count, ORIGINS,
+    "The length of all trips, in a straight line."
+    => Counted Counted { readings: &[read("trips", "kilometres")], parts: PARTS_OF_TRIPS, ..ADDED };
+
+    TRIP_LENGTH "trip_length", Mean, ORIGINS,
+    "The kilometres of an average trip, in a straight line."
+    => Quotient Quotient { of: &KILOMETRES, over: &TRIPS, over_all_sites: false, is_daily: false };
+
+    TRIP_RATE "trip_rate", Mean, &[],
+    "Trips for each resident and day."
+    => Quotient Quotient { of: &TRIPS, over: &RESIDENTS, over_all_sites: false, is_daily: true };
+
+    COMMUTERS "commuters", People, &[D::NightHome, D::NightHomeLad],
+    "People who live in one place, and work or study in another or elsewhere in the same."
+    => Counted Counted {
+        readings: &[read("commuting", ROWS), read("commuting", PEOPLE_COLUMN)],
+        parts: &[D::NightHome, D::NightHomeLad, D::Workplace, D::WorkplaceLad],
+        ..DIFFERENT
+    };
+
+    AUDIENCE "audience", People, SITES,
+    "Different people who used a site over the mobile network; without a site, those who used any."
+    => Counted Counted {
+        readings: &[
+            read("web_audience", PEOPLE_COLUMN),
+            read("web_usage", PEOPLE_COLUMN),
+            read("web_reach", PEOPLE_COLUMN),
+            read("web_overlap", PEOPLE_COLUMN),
+        ],
+        parts: GROUPS,
+        also_adds_over: &[D::Combination],
+        index_bases: &[&AUDIENCE],
+        ..DIFFERENT
+    };
+
+    DAILY_AUDIENCE "daily_audience", Count, SITES,
+    "The audience of an average day."
+    => Counted Counted { readings: &[read("web_usage", AVERAGE_DAY)], ..DAILY };
+
+    LOCAL_AUDIENCE "local_audience", People, PLACES,
+    "Different people who were seen to stay in a place, and used a site anywhere."
+    => Counted Counted { readings: &[read("place_web", PEOPLE_COLUMN)], ..DIFFERENT };
+
+    REACH "reach", Percent, SITES,
+    "The audience of a site, as a share of all who used any site."
+    => Quotient Quotient { of: &AUDIENCE, over: &AUDIENCE, over_all_sites: true, is_daily: false };
+
+    WEB_VISITS "web_visits", Count, SITES,
+    "Visits to a site; a visit ends after 30 minutes without use, and at midnight."
+    => Counted Counted {
+        readings: &[read("web_usage", ROWS), read("web_reach", ROWS)],
+        parts: &[D::Daypart],
+        also_adds_over: &[D::Site, D::Category],
+        ..ADDED
+    };
+
+    WEB_MINUTES "web_minutes", Count, SITES,
+    "The minutes of those visits."
+    => Counted Counted {
+        readings: &[read("web_usage", "minutes")],
+        also_adds_over: &[D::Site, D::Category],
+        ..ADDED
+    };
+
+    VISITS_PER_USER "visits_per_user", Mean, SITES,
+    "Visits to a site for each person of its audience, on all measured days together."
+    => Quotient Quotient { of: &WEB_VISITS, over: &AUDIENCE, over_all_sites: false, is_daily: false };
+
+    MINUTES_PER_USER "minutes_per_user", Mean, SITES,
+    "Minutes on a site for each person of its audience, on all measured days together."
+    => Quotient Quotient { of: &WEB_MINUTES, over: &AUDIENCE, over_all_sites: false, is_daily: false };
+}
+
+impl Measure {
+    /// The measure of a name.
+    #[must_use]
+    pub fn named(name: &str) -> Option<&'static Self> {
+        ALL.iter().copied().find(|measure| measure.name == name)
+    }
+
+    /// The products that have its own cells, the best first. A reader needs one of them.
+    #[must_use]
+    pub fn measured_by(&self) -> Vec<&'static str> {
+        let mut products = Vec::new();
+        for reading in self.counted().readings {
+            if !products.contains(&reading.product) {
+                products.push(reading.product);
+            }
+        }
+        products
+    }
+
+    /// The products that any of its figures may come from, comparisons and indexes included.
+    #[must_use]
+    pub fn products(&self) -> Vec<&'static str> {
+        let read_by = |measure: &Self| {
+            measure.counted().readings.iter().map(|reading| reading.product).collect()
+        };
+        let mut products: Vec<&'static str> = read_by(self);
+        match &self.formula {
+            Formula::Counted(counted) => {
+                let scaled_to = (counted.residents == Residents::Included).then_some(&VISITORS);
+                products.extend(
+                    counted
+                        .index_bases
+                        .iter()
+                        .copied()
+                        .chain(scaled_to)
+                        .flat_map::<Vec<_>, _>(read_by),
+                );
+            }
+            Formula::Quotient(quotient) => products.extend::<Vec<_>>(read_by(quotient.over)),
+        }
+        products.sort_unstable();
+        products.dedup();
+        products
+    }
+
+    /// Its cells, or those of its dividend.
+    pub(crate) fn counted(&self) -> &Counted {
+        match &self.formula {
+            Formula::Counted(counted) => counted,
+            Formula::Quotient(quotient) => quotient.of.counted(),
+        }
+    }
+}
+
+impl PartialEq for Measure {
+    fn eq(&self, other: &Self) -> bool {
+        self.name == other.name
+    }
+}
+
+impl Counted {
+    /// Whether cells that differ in a key may be put together.
+    pub fn adds_over(&self, key: Dimension) -> bool {
+        self.parts.contains(&key)
+            || self.also_adds_over.contains(&key)
+            || key == D::Day && self.over_days != OverDays::Distinct
+    }
+}

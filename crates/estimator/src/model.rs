@@ -1,0 +1,346 @@
+//! From one published cell to an estimate: its correction, and its sources of error. The constants are in `constants.toml`.
+//!
+//! A cell of stays or trips has a [`Kind`], whose error was fitted. The error is split into parts, and each part has a
+//! source that says which other cells share it:
+//!
+//! | part | shared by |
+//! |---|---|
+//! | method | all cells of the kind |
+//! | place | the cells of one place, on all days |
+//! | band | the cells of one band, in all places |
+//! | cell | one place and band, on all working days, all Saturdays or all Sundays |
+//! | passing | one place and band, on one date or in one month |
+//! | group | one age or gender in that cell, on all days |
+//!
+//! So the ages and genders of a place share all parts but the last, and their shares are sharp.
+//!
+//! Any other cell keeps the allowance that it was released with.
+//!
+//! Example: 10,000 people from elsewhere were seen in a district, and 42 % of trips left no trace. With k = 0.9 the
+//! estimate is 10,000 × (1 + 0.9 × 0.42 / 0.58) = 16,500.
+
+mod kind;
+
+use std::collections::BTreeMap;
+use std::sync::LazyLock;
+
+use error::{Code, Error, Result};
+use publication::dimension::Dimension;
+use publication::{Manifest, Ratio};
+use serde::Deserialize;
+
+pub use self::kind::{Kind, Traits};
+use crate::Z95;
+use crate::published::{Cell, Measured};
+use crate::quantity::{Quantity, Source};
+
+/// The text of the constants that the program was built with.
+pub const CONSTANTS: &str = include_str!("constants.toml");
+
+/// The parts of the method's error, in the order of the table above.
+pub const PARTS: usize = 6;
+
+/// Beyond this share of unseen trips nothing was fitted, and corrections grow no further.
+const UNSEEN_MAX: f64 = 0.7;
+
+/// An interval's nearer side is 1.8 standard deviations of the noise on average, since cells are reconciled.
+const DEVIATIONS_OF_INTERVAL: f64 = 1.8;
+
+/// Near the threshold an interval reaches down to the floor, but a cell that small is seldom published. These are the
+/// largest standard deviations of the noise, below and above, as shares of the figure.
+const NOISE_MAX: [f64; 2] = [0.22, 0.16];
+
+/// The corrections and errors of all figures.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Model {
+    /// Estimates name it.
+    pub version: u32,
+    /// k of each kind that is corrected.
+    pub correction: BTreeMap<Kind, f64>,
+    /// The standard deviation of each kind.
+    pub spread: BTreeMap<Kind, f64>,
+    /// What cells of any kind may have besides.
+    pub detail: Detail,
+    pub(crate) chosen: Chosen,
+}
+
+/// The table `detail` of `constants.toml`, which explains each field.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+#[expect(missing_docs, reason = "the file explains them")]
+pub struct Detail {
+    pub band_correction: f64,
+    pub lasting_share: f64,
+    pub cell_share: f64,
+    pub passing_share: f64,
+    pub band: f64,
+    pub evening: f64,
+    pub night: f64,
+    pub small_place: f64,
+    pub pair: f64,
+    pub chance: f64,
+}
+
+impl Detail {
+    /// Each field with its key in the file, for the fit.
+    pub const fn fields(&mut self) -> [(&'static str, &mut f64); 10] {
+        [
+            ("band_correction", &mut self.band_correction),
+            ("lasting_share", &mut self.lasting_share),
+            ("cell_share", &mut self.cell_share),
+            ("passing_share", &mut self.passing_share),
+            ("band", &mut self.band),
+            ("evening", &mut self.evening),
+            ("night", &mut self.night),
+            ("small_place", &mut self.small_place),
+            ("pair", &mut self.pair),
+            ("chance", &mut self.chance),
+        ]
+    }
+}
+
+/// The table `chosen`.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Chosen {
+    pub group: f64,
+    pub drift: f64,
+    pub size_of_change: f64,
+    pub spill: f64,
+    pub kind_of_day: f64,
+    pub growth_with_days: f64,
+    pub clipping: f64,
+    pub tilt: f64,
+    pub tilt_at_most: f64,
+}
+
+/// Where a cell was published.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub struct Origin<'release> {
+    /// Its release, or the answer to a question.
+    pub release: &'release Manifest,
+    /// Its table.
+    pub table: &'release str,
+    /// The keys of its labels.
+    pub keys: &'release [Dimension],
+    /// `people`, or the name of a sum.
+    pub column: &'release str,
+}
+
+impl<'release> Origin<'release> {
+    /// A column of a table.
+    #[must_use]
+    pub const fn new(
+        release: &'release Manifest,
+        table: &'release str,
+        keys: &'release [Dimension],
+        column: &'release str,
+    ) -> Self {
+        Self { release, table, keys, column }
+    }
+
+    /// A source for each combination of a cell's labels in the chosen keys.
+    pub(crate) fn source(
+        &self,
+        cause: Source,
+        cell: &Cell,
+        is_chosen: impl Fn(Dimension) -> bool,
+    ) -> Source {
+        let labels = self.keys.iter().zip(&cell.labels).filter(|(key, _)| is_chosen(**key));
+        labels.fold(cause, |source, (key, label)| source.of(key.name()).of(label))
+    }
+
+    fn noise(&self, cell: &Cell) -> Source {
+        self.source(
+            Source::noise().of(&self.release.id).of(self.table).of(self.column),
+            cell,
+            |_| true,
+        )
+    }
+}
+
+impl Model {
+    /// The constants that the program was built with.
+    ///
+    /// # Errors
+    /// A fault if they were edited into something else than constants.
+    pub fn built_in() -> Result<&'static Self> {
+        static MODEL: LazyLock<Option<Model>> = LazyLock::new(|| Model::parse(CONSTANTS).ok());
+        MODEL
+            .as_ref()
+            .ok_or_else(|| Error::fault(Code::F20, "the estimator's constants cannot be read"))
+    }
+
+    /// Those of a text in the form of `constants.toml`.
+    ///
+    /// # Errors
+    /// A fault for any other text.
+    pub fn parse(text: &str) -> Result<Self> {
+        toml::from_str(text).map_err(|cause| Error::fault_from(Code::F20, cause))
+    }
+
+    /// The estimate of a cell; none if it is not published.
+    #[must_use]
+    pub fn estimate(&self, origin: &Origin<'_>, cell: &Cell) -> Option<Quantity> {
+        let measured = cell.measured?;
+        let quantity = match Traits::of(origin, cell) {
+            Some(traits) => self.fitted(&traits, measured, origin.noise(cell)),
+            None => self.as_released(origin, cell, measured),
+        };
+        Some(with_error_of_weights(quantity, origin, cell))
+    }
+
+    /// What a count is multiplied by, for the people whom no event shows.
+    #[must_use]
+    pub fn factor(&self, traits: &Traits) -> f64 {
+        // At night people are at home, where the address finds them.
+        let Some(of_kind) = self.correction.get(&traits.kind).filter(|_| !traits.is_at_night)
+        else {
+            return 1.0;
+        };
+        let is_moved = traits.is_banded && matches!(traits.kind, Kind::AllSeen | Kind::AwaySeen);
+        let unseen = traits.unseen.min(UNSEEN_MAX);
+        1.0 + (of_kind + if is_moved { self.detail.band_correction } else { 0.0 }) * unseen
+            / (1.0 - unseen)
+    }
+
+    /// The standard deviation of each part of the error, in logarithms; [`Traits::sources`] has their sources.
+    #[must_use]
+    pub fn deviations(&self, traits: &Traits) -> [f64; PARTS] {
+        let Detail {
+            lasting_share,
+            cell_share,
+            passing_share,
+            band,
+            evening,
+            night,
+            small_place,
+            pair,
+            chance,
+            ..
+        } = self.detail;
+        let variance =
+            |applies: bool, deviation: f64| if applies { deviation * deviation } else { 0.0 };
+        let sparseness = (0.5 + traits.unseen).powi(2);
+        let of_kind =
+            sparseness * self.spread.get(&traits.kind).map_or(0.0, |spread| spread * spread);
+        let of_band = sparseness
+            * (variance(traits.is_banded, band)
+                + variance(traits.is_in_evening, evening)
+                + variance(traits.is_at_night, night));
+        let variances = [
+            of_kind * (1.0 - lasting_share - cell_share - passing_share).max(0.0),
+            of_kind * lasting_share + variance(traits.is_in_small_place, small_place),
+            // A band errs partly alike in all places, and partly in its own way in each.
+            of_band / 2.0,
+            of_band / 2.0 + of_kind * cell_share + variance(traits.is_of_pair, pair),
+            of_kind * passing_share + chance * chance * 100.0 / traits.customers,
+            variance(traits.is_of_group, self.chosen.group / Z95),
+        ];
+        variances.map(f64::sqrt)
+    }
+
+    fn fitted(&self, traits: &Traits, measured: Measured, noise: Source) -> Quantity {
+        // The released range ends at the adults that there are.
+        let value = (measured.interval.value * self.factor(traits))
+            .min(measured.range_high.unwrap_or(f64::INFINITY));
+        let [below, above] = noise_deviations(measured.interval);
+        let (below, above) = (-(-Z95 * below).exp_m1(), (Z95 * above).exp_m1());
+        let mut quantity = Quantity::exact(value).with_error(noise, below * value, above * value);
+        for (source, deviation) in traits.sources.into_iter().zip(self.deviations(traits)) {
+            quantity = quantity.with_factor_error(source, Z95 * deviation);
+        }
+        quantity
+    }
+
+    /// The released range is the interval and the method's allowance in quadrature, so the allowance can be taken out again.
+    fn as_released(&self, origin: &Origin<'_>, cell: &Cell, measured: Measured) -> Quantity {
+        let Ratio { value, lo, hi } = measured.interval;
+        let (below, above) = (value - lo, hi - value);
+        let allowance = |range: f64, interval: f64| {
+            (range.powi(2) - interval.powi(2) - (cell.weight_error * value).powi(2)).max(0.0).sqrt()
+        };
+        let mut quantity = Quantity::exact(value);
+        // Everybody with any site is found whatever the rule for visits is.
+        let is_base = origin.release.snapshot.starts_with("web")
+            && origin.column == "people"
+            && !has_site(origin, cell);
+        if !is_base {
+            // The method errs alike in all ages and hours of one site or place.
+            let is_subject =
+                |key: Dimension| is_place(key) || (is_site(key) && key != Dimension::Combination);
+            let method =
+                origin.source(Source::named("allowance").of(origin.column), cell, is_subject);
+            let method_above =
+                measured.range_high.map_or(0.0, |high| allowance(high - value, above));
+            quantity = quantity.with_error(
+                method,
+                allowance(value - measured.range_low, below),
+                method_above,
+            );
+        }
+        if origin.column == "people" {
+            return quantity.with_error(origin.noise(cell), below, above);
+        }
+        // The interval of a sum also allows for very active people of whom none was seen, which says nothing of this cell.
+        let clipping = origin
+            .source(Source::named("clipping").of(origin.column), cell, |key| key != Dimension::Day);
+        let below = below.min(-(-Z95 * NOISE_MAX[0]).exp_m1() * value);
+        quantity
+            .with_error(origin.noise(cell), below, above.min(below * Z95 / DEVIATIONS_OF_INTERVAL))
+            .with_error(clipping, 0.0, self.chosen.clipping * value)
+    }
+}
+
+/// The standard deviations of a figure's noise, below and above it, as shares of it. An upper side that is the longer
+/// one allows for clipping, which the fitted error has already.
+#[must_use]
+pub fn noise_deviations(Ratio { value, lo, hi }: Ratio) -> [f64; 2] {
+    let share = |side: f64| side / value.max(1.0) / DEVIATIONS_OF_INTERVAL;
+    [share(value - lo).min(NOISE_MAX[0]), share((value - lo).min(hi - value)).min(NOISE_MAX[1])]
+}
+
+/// Adds what a weight may be off, and that customers are a sample of the adults. Both last as long as the customers do.
+fn with_error_of_weights(quantity: Quantity, origin: &Origin<'_>, cell: &Cell) -> Quantity {
+    let Some(weight) = cell.weight.filter(|_| !origin.release.properties().is_base_of_weights)
+    else {
+        return quantity;
+    };
+    let customers = cell.people.map_or(f64::INFINITY, |adults| adults.value / weight);
+    let sampling = Z95 * ((1.0 - 1.0 / weight).max(0.0) / customers).sqrt();
+    quantity
+        .with_factor_error(
+            origin.source(Source::named("weight"), cell, is_place),
+            cell.weight_error,
+        )
+        .with_factor_error(
+            origin.source(Source::named("sample"), cell, |key| key != Dimension::Day),
+            sampling,
+        )
+}
+
+pub(crate) fn is_place(key: Dimension) -> bool {
+    key.level().is_some() || key.is_zone()
+}
+
+pub(crate) fn is_site(key: Dimension) -> bool {
+    use Dimension as D;
+    [D::Site, D::Brand, D::Category, D::List, D::Combination].contains(&key)
+}
+
+fn has_site(origin: &Origin<'_>, cell: &Cell) -> bool {
+    let is_filtered = origin.release.question.as_ref().is_some_and(|question| {
+        !question.selection.is_empty()
+            || question.filters.iter().any(|filter| is_site(filter.dimension))
+    });
+    is_filtered
+        || origin
+            .keys
+            .iter()
+            .zip(&cell.labels)
+            .any(|(key, label)| is_site(*key) && label != publication::ANY)
+}

@@ -1,0 +1,266 @@
+//! What decides the error of a cell of stays or trips: its kind, and its bands and places. All follows from its labels.
+
+use jiff::civil::{Date, Weekday};
+use publication::dimension::bands::STAYERS;
+use publication::dimension::{Dimension, dayparts};
+use publication::model::Role;
+use publication::product::Rows;
+use publication::{Inference, Measure, View};
+use serde::{Deserialize, Serialize};
+
+use super::{Origin, PARTS, is_place};
+use crate::published::Cell;
+use crate::quantity::Source;
+
+/// Figures that the method misses in the same way.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum Kind {
+    /// People of an average instant, their minutes, and people at home: nobody is missed, though some are misplaced.
+    Present,
+    /// Residents at an instant of one date. A silent phone stays where it was last seen, which is mostly at home.
+    DatedHome,
+    /// The others at that instant.
+    DatedAway,
+    /// People at their workplace, or in a place so often or so long that nearly all are seen.
+    Anchors,
+    /// People who were seen in a place, with its residents.
+    AllSeen,
+    /// People who were seen away from home, of whom all may be missed.
+    AwaySeen,
+    /// Stays, which are weighted for silences.
+    Stays,
+    /// Trips, likewise.
+    Trips,
+    /// Their kilometres.
+    Kilometres,
+    /// The weighted visitors of a day.
+    DailyVisitors,
+    /// The weighted different visitors of a month, and the stays of visitors.
+    DifferentVisitors,
+    /// Weighted commuters.
+    Commuters,
+}
+
+/// All that the model needs to know of a cell.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+#[expect(clippy::struct_excessive_bools, reason = "a cell may have any of them")]
+pub struct Traits {
+    /// Its kind.
+    pub kind: Kind,
+    /// The release's share of trips that left no trace.
+    pub unseen: f64,
+    /// The customers who were seen in it.
+    pub customers: f64,
+    /// The source of each part of its error.
+    pub sources: [Source; PARTS],
+    pub(super) is_banded: bool,
+    pub(super) is_in_evening: bool,
+    pub(super) is_at_night: bool,
+    pub(super) is_in_small_place: bool,
+    pub(super) is_of_pair: bool,
+    pub(super) is_of_group: bool,
+}
+
+/// The keys that divide time, length or purpose.
+const BANDS: [Dimension; 9] = {
+    use Dimension as D;
+    [
+        D::Hour,
+        D::Daypart,
+        D::Dwell,
+        D::VisitFrequency,
+        D::Purpose,
+        D::DistanceBand,
+        D::HomeDistance,
+        D::OriginActivity,
+        D::DestinationActivity,
+    ]
+};
+
+/// The hours from which the night has ended, and the evening has begun.
+const MORNING: u8 = 6;
+const EVENING: u8 = 20;
+
+/// The labels of a cell.
+struct Labels<'cell> {
+    keys: &'cell [Dimension],
+    labels: &'cell [String],
+}
+
+impl Labels<'_> {
+    fn of(&self, key: Dimension) -> Option<&str> {
+        Some(&self.labels[self.keys.iter().position(|other| *other == key)?])
+    }
+
+    fn segment(&self) -> Option<&str> {
+        self.of(Dimension::Segment).or_else(|| self.of(Dimension::ZoneSegment))
+    }
+
+    fn hour(&self) -> Option<u8> {
+        let of_daypart = || dayparts::middle(self.of(Dimension::Daypart)?);
+        self.of(Dimension::Hour).map_or_else(of_daypart, |hour| hour.parse().ok())
+    }
+
+    fn places(&self) -> impl Iterator<Item = (Dimension, &String)> {
+        self.keys.iter().copied().zip(self.labels).filter(|(key, _)| is_place(*key))
+    }
+
+    /// Of two places of one level, whether they are the same.
+    fn is_one_place_twice(&self) -> Option<bool> {
+        let mut places = self.places();
+        let ((first_key, first), (second_key, second)) = (places.next()?, places.next()?);
+        (first_key.level() == second_key.level()).then(|| first == second)
+    }
+}
+
+impl Traits {
+    /// Those of a published cell; none where no error was fitted, or the release does not say how well phones were seen.
+    #[must_use]
+    pub fn of(origin: &Origin<'_>, cell: &Cell) -> Option<Self> {
+        let (release, labels) =
+            (origin.release, Labels { keys: origin.keys, labels: &cell.labels });
+        let inference =
+            release.inference.as_ref().filter(|_| release.method == Inference::METHOD)?;
+        let unseen = inference.density()?.unseen;
+        // A lower bound has no error that could be fitted.
+        cell.measured?.range_high?;
+        let kind = Kind::of(inference.view, origin, &labels)?;
+        let is_of_movement = inference.view != View::Present && kind != Kind::Present;
+        let hour = labels.hour().filter(|_| is_of_movement);
+        let is_by_mast =
+            (is_of_movement || kind == Kind::DatedAway) && labels.segment() != Some(STAYERS[0]);
+        let is_district = |key: Dimension| key.is_by_district() && !key.is_home();
+        let is_in_district = is_by_mast && labels.places().any(|(key, _)| is_district(key));
+        let has_hexagons = release.levels.get("lad").is_some_and(|name| name.starts_with("h3_"));
+        let is_in_zone = labels.places().any(|(key, _)| key.is_zone());
+        let method = Source::named("method").of(kind.family());
+        let is_band = |key: Dimension| BANDS.contains(&key);
+        let is_where_seen = |key: Dimension| is_place(key) && !key.is_home();
+        let is_group = |key: Dimension| key.partitions_people() && !key.is_home();
+        let day = labels.of(Dimension::Day).and_then(|day| day.parse::<Date>().ok());
+        let kind_of_day = match day.map(Date::weekday) {
+            Some(Weekday::Saturday) => "saturdays",
+            Some(Weekday::Sunday) => "sundays",
+            _ => "other days",
+        };
+        Some(Self {
+            kind,
+            unseen,
+            customers: cell
+                .people
+                .map_or(f64::INFINITY, |people| people.value / cell.weight.unwrap_or(1.0)),
+            sources: [
+                method,
+                origin.source(method.of("place"), cell, is_where_seen),
+                origin.source(method.of("band"), cell, is_band),
+                origin.source(method.of(kind_of_day), cell, |key| {
+                    key != Dimension::Day && !is_group(key)
+                }),
+                origin.source(method.of("passing").of(&release.period), cell, |key| !is_group(key)),
+                origin.source(method.of("group"), cell, |key| key != Dimension::Day),
+            ],
+            is_banded: is_of_movement && origin.keys.iter().copied().any(is_band),
+            is_in_evening: hour.is_some_and(|hour| hour >= EVENING),
+            is_at_night: hour.is_some_and(|hour| hour < MORNING),
+            // Postcode districts and authorities follow towns. Census areas, hexagons and drawn zones cut through them.
+            is_in_small_place: is_by_mast && (has_hexagons || is_in_zone)
+                || is_in_district && !release.levels.is_empty(),
+            // A home and a workplace are each found from many days.
+            is_of_pair: is_in_district
+                && inference.view != View::Routine
+                && labels.is_one_place_twice().is_some(),
+            is_of_group: is_of_movement && origin.keys.iter().copied().any(is_group),
+        })
+    }
+}
+
+impl Kind {
+    /// Its key in `constants.toml`.
+    #[must_use]
+    pub fn name(self) -> String {
+        serde_json::to_value(self)
+            .ok()
+            .and_then(|name| name.as_str().map(str::to_owned))
+            .unwrap_or_default()
+    }
+
+    fn of(view: View, origin: &Origin<'_>, labels: &Labels<'_>) -> Option<Self> {
+        let rows = origin.release.properties().rows;
+        let [resident, worker, visitor] = STAYERS.map(|segment| labels.segment() == Some(segment));
+        let is_dated = labels.of(Dimension::Day).is_some();
+        let is_of_work = origin.keys.iter().any(|key| key.role() == Some(Role::Workplace));
+        let Some(sum) = Measure::named(origin.column) else {
+            return match view {
+                View::Present if is_dated && resident => Some(Self::DatedHome),
+                View::Present if is_dated && labels.segment().is_some() => Some(Self::DatedAway),
+                View::Present if is_dated || labels.hour().is_some_and(|hour| hour < MORNING) => {
+                    Some(Self::Present)
+                }
+                View::Present => Some(Self::Anchors),
+                View::Routine => is_of_work.then_some(Self::Anchors),
+                View::Trip if labels.of(Dimension::Purpose) == Some("home_work") => {
+                    Some(Self::Anchors)
+                }
+                View::Trip => Some(Self::AwaySeen),
+                View::Stay | View::ZonePresence | View::Pair => {
+                    Some(Self::of_people_with_a_stay(rows, labels))
+                }
+                _ => None,
+            };
+        };
+        match (view, sum) {
+            (View::Present, _) | (View::Stay | View::ZonePresence, Measure::Minutes) => {
+                Some(Self::Present)
+            }
+            (View::Trip, Measure::Kilometres) => Some(Self::Kilometres),
+            (View::Trip, _) => Some(Self::Trips),
+            (View::Routine, _) => is_of_work.then_some(Self::Commuters),
+            (View::Stay | View::ZonePresence, _) => Some(match rows {
+                Rows::NonResidents if is_dated || sum == Measure::AverageDay => Self::DailyVisitors,
+                Rows::NonResidents => Self::DifferentVisitors,
+                _ if worker || visitor => Self::DifferentVisitors,
+                _ => Self::Stays,
+            }),
+            _ => None,
+        }
+    }
+
+    fn of_people_with_a_stay(rows: Rows, labels: &Labels<'_>) -> Self {
+        let [resident, worker, visitor] = STAYERS.map(|segment| labels.segment() == Some(segment));
+        let has_home = labels.keys.iter().any(|key| key.is_home());
+        let is_anywhere = labels.places().all(|(key, _)| key.is_home());
+        let frequency = labels.of(Dimension::VisitFrequency);
+        let is_regular = frequency == Some("5 days or more")
+            || labels.of(Dimension::Dwell) == Some("8 h or more");
+        if resident || is_anywhere || has_home && labels.is_one_place_twice() == Some(true) {
+            Self::Present
+        } else if worker || is_regular {
+            Self::Anchors
+        } else if rows == Rows::NonResidents
+            || visitor
+            || frequency.is_some()
+            || labels.is_one_place_twice() == Some(false)
+        {
+            Self::AwaySeen
+        } else {
+            Self::AllSeen
+        }
+    }
+
+    /// Kinds of one family err together: kilometres are those of the trips that were found.
+    const fn family(self) -> &'static str {
+        match self {
+            Self::Present => "present",
+            Self::DatedHome => "dated home",
+            Self::DatedAway => "dated away",
+            Self::Anchors | Self::Commuters => "anchors",
+            Self::AllSeen | Self::AwaySeen => "seen",
+            Self::Stays => "stays",
+            Self::Trips | Self::Kilometres => "trips",
+            Self::DailyVisitors | Self::DifferentVisitors => "visitors",
+        }
+    }
+}

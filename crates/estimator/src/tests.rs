@@ -1,0 +1,7 @@
+//! The estimator on made-up releases, whose true figures are known.
+
+mod changes;
+mod hidden;
+mod one_number;
+mod operator;
+mod requests;

@@ -1,0 +1,146 @@
+//! A rise is called; the calendar, a crowd next door, a new census and a new method are not.
+
+use jiff::civil::Date;
+use publication::dimension::Dimension as D;
+use publication::{Weighted, WeightsRecord};
+
+use super::operator::{DISTRICTS, Operator, Release, days, is_weekend};
+use crate::measure::{DAILY_VISITORS, VISITORS, VISITS};
+use crate::{Against, Break, Change, Comparison, Request, finding};
+
+fn habit(day: Date) -> f64 {
+    if is_weekend(day) { 8_000.0 } else { 20_000.0 }
+}
+
+fn compared(operator: &Operator, request: Request, place: &str) -> Comparison {
+    operator.one(&request.only(D::PresentIn, [place]).against(Against::Before)).comparison.unwrap()
+}
+
+fn change(operator: &Operator, request: Request, place: &str) -> Change {
+    compared(operator, request, place).change().unwrap().clone()
+}
+
+#[test]
+fn a_rise_of_a_fifth_is_called_in_one_place_and_in_all() {
+    for rising in [&["LU2"][..], &DISTRICTS] {
+        let risen = |place: &str, day: Date| {
+            habit(day) * if day.day() > 11 && rising.contains(&place) { 1.2 } else { 1.0 }
+        };
+        let operator = Operator::of([Release::footfall("2026-10", "1-21", risen)]);
+        let week = change(&operator, Request::new(&VISITS).during(days("2026-10-12", 7)), "LU2");
+        assert!(week.is_clear() && (week.percent.value - 20.0).abs() < 0.1, "{week:?}");
+    }
+}
+
+#[test]
+fn unchanged_habits_are_no_change_whichever_days_two_months_have() {
+    let mut rng = fastrand::Rng::with_seed(1);
+    for _ in 0..10 {
+        let [before, now] = ["2026-09", "2026-10"].map(|month| {
+            let first = rng.u8(1..10);
+            Release::footfall(month, &format!("{first}-{}", first + rng.u8(4..20)), |_, day| {
+                habit(day)
+            })
+        });
+        let snapshots = format!("{} against {}", now.manifest.snapshot, before.manifest.snapshot);
+        let operator = Operator::of([before, now]);
+        for measure in [&VISITS, &DAILY_VISITORS] {
+            let month = change(&operator, Request::new(measure), "LU1");
+            assert!(month.percent.value.abs() < 0.1 && !month.is_clear(), "{snapshots}: {month:?}");
+        }
+    }
+}
+
+#[test]
+fn different_people_of_unlike_parts_of_months_are_not_compared() {
+    let obstacle = |september, october| {
+        let months = [("2026-09", september), ("2026-10", october)]
+            .map(|(month, days)| Release::footfall(month, days, |_, _| 9_000.0));
+        match compared(&Operator::of(months), Request::new(&VISITORS), "LU1") {
+            Comparison::Break(obstacle) => Some(obstacle),
+            Comparison::Change(_) => None,
+        }
+    };
+    // Monday to Friday against Thursday to Monday; one week against two; whole weeks; whole months.
+    let found = [
+        obstacle("14-18", "1-5"),
+        obstacle("1-7", "1-14"),
+        obstacle("1-7", "1-7"),
+        obstacle("1-30", "1-31"),
+    ];
+    assert_eq!(found, [Some(Break::OtherDays), Some(Break::OtherDays), None, None]);
+}
+
+#[test]
+fn a_crowd_is_a_finding_in_its_own_district_and_not_next_door() {
+    let with_match = |extra: &'static [(&str, f64)]| {
+        let visitors = |place: &str, day: Date| {
+            let crowd = extra.iter().find(|(code, _)| *code == place && day.day() == 14);
+            habit(day) + crowd.map_or(0.0, |(_, people)| *people)
+        };
+        Operator::of([Release::footfall("2026-10", "1-21", visitors)])
+    };
+    let standout = |operator: &Operator, place: &str| {
+        let week = Request::new(&VISITS).only(D::PresentIn, [place]).during(days("2026-10-12", 7));
+        finding::standout(&operator.all(&week.by(D::Day).against(Against::Before)))
+    };
+    let next_door = with_match(&[("LU3", 60_000.0), ("LU2", 16_000.0)]);
+    assert_eq!([standout(&next_door, "LU3"), standout(&next_door, "LU2")], [Some(2), None]);
+    assert_eq!(
+        standout(&with_match(&[("LU2", 16_000.0)]), "LU2"),
+        Some(2),
+        "the same rise without a crowd next door"
+    );
+}
+
+#[test]
+fn a_new_census_or_method_is_a_break_and_no_change() {
+    fn weigh(release: &mut Release, census: &str) {
+        release.manifest.files.insert(Weighted::PARQUET.to_owned(), String::new());
+        release.manifest.weights = Some(WeightsRecord {
+            residents_release: String::new(),
+            population_hash: census.to_owned(),
+            w_max: 100,
+        });
+    }
+    let obstacle = |alter: fn(&mut Release)| {
+        let mut months = ["2026-09", "2026-10"]
+            .map(|month| Release::footfall(month, "1-14", |_, day| habit(day)));
+        for release in &mut months {
+            weigh(release, "2021");
+        }
+        alter(&mut months[0]);
+        match compared(&Operator::of(months), Request::new(&VISITS), "LU1") {
+            Comparison::Break(obstacle) => Some(obstacle),
+            Comparison::Change(_) => None,
+        }
+    };
+    assert_eq!(obstacle(|_| ()), None);
+    assert_eq!(obstacle(|release| weigh(release, "2011")), Some(Break::OtherCensus));
+    assert_eq!(obstacle(|release| release.manifest.files.clear()), Some(Break::OneWeighted));
+    assert_eq!(
+        obstacle(|release| release.manifest.method = std::num::NonZeroU32::MIN),
+        Some(Break::OtherMethod)
+    );
+}
+
+#[test]
+fn a_hidden_day_is_no_fall() {
+    let operator = Operator::of([Release::footfall("2026-10", "1-21", |_, day| {
+        if day.day() == 18 { 0.0 } else { habit(day) }
+    })]);
+    let week = change(&operator, Request::new(&VISITS).during(days("2026-10-12", 7)), "LU1");
+    assert!(week.days == Some(6) && week.percent.value.abs() < 0.1, "{week:?}");
+}
+
+#[test]
+fn the_busiest_day_is_named_only_if_it_stands_out() {
+    let contenders = |extra: f64| {
+        let visitors = |_: &str, day: Date| 10_000.0 + if day.day() == 3 { extra } else { 0.0 };
+        let operator = Operator::of([Release::footfall("2026-10", "1-7", visitors)]);
+        finding::peak(&operator.all(&Request::new(&VISITS).only(D::PresentIn, ["LU1"]).by(D::Day)))
+            .unwrap()
+            .contenders
+    };
+    assert_eq!((contenders(300.0).len(), contenders(20_000.0)), (7, vec![2]));
+}

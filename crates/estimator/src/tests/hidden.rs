@@ -1,0 +1,104 @@
+//! What is hidden stays hidden, and only a cell that is known to be small is taken for small.
+
+use jiff::civil::Date;
+use publication::dimension::Dimension as D;
+
+use super::one_number::{generated, lists};
+use super::operator::{DISTRICTS, Operator, Release, THRESHOLD, days};
+use crate::measure::{AUDIENCE, REACH, STAYS, Unit, VISITS};
+use crate::{Estimator, Form, Request, State};
+
+fn week_with_a_hidden_day(change: impl Fn(&mut Release)) -> crate::Estimate {
+    let mut release =
+        Release::footfall(
+            "2026-10",
+            "1-14",
+            |_, day: Date| if day.day() == 7 { 0.0 } else { 1_000.0 },
+        );
+    change(&mut release);
+    Operator::of([release])
+        .one(&Request::new(&VISITS).only(D::PresentIn, ["LU1"]).during(days("2026-10-05", 7)))
+}
+
+#[test]
+fn a_small_day_is_bounded_and_a_withheld_one_leaves_its_week_without_an_upper_end() {
+    let small = week_with_a_hidden_day(|_| ());
+    assert!(small.figure().unwrap().high.is_some());
+    let withheld = week_with_a_hidden_day(|release| release.manifest.cells_withdrawn = 1);
+    assert_eq!(withheld.figure().unwrap().high, None);
+    assert!((0.0..THRESHOLD).contains(&(small.value().unwrap() - withheld.value().unwrap())));
+    let with_a_sensitive_site = week_with_a_hidden_day(|release| {
+        release.manifest.snapshot = "presence 1-14".to_owned();
+        release.manifest.record_markings(1);
+    });
+    assert!(with_a_sensitive_site.lacks_parts);
+}
+
+#[test]
+fn a_day_that_was_not_measured_makes_a_sum_a_lower_bound() {
+    let operator = Operator::of([Release::footfall("2026-10", "1-14", |_, _| 1_000.0)]);
+    let week = operator
+        .one(&Request::new(&VISITS).only(D::PresentIn, ["LU1"]).during(days("2026-10-12", 7)));
+    assert_eq!(week.figure().unwrap().high, None);
+}
+
+/// In any form, a row whose count is hidden has no figure. No count of people is under the floor.
+#[test]
+fn no_form_gives_a_hidden_cell_a_figure() {
+    let mut hidden = 0;
+    for operator in (0..4).map(generated) {
+        for request in lists(&operator).into_iter().filter(|request| request.against.is_none()) {
+            let counts = operator.all(&request.without(|_| false));
+            for estimate in operator.all(&request) {
+                let count = counts.iter().find(|count| count.labels == estimate.labels).unwrap();
+                if count.state != State::Published {
+                    assert_eq!(
+                        (estimate.figure(), estimate.interval(), estimate.value()),
+                        (None, None, None)
+                    );
+                    hidden += 1;
+                }
+                assert!(
+                    estimate.unit != Unit::People
+                        || estimate.figure().is_none_or(|figure| figure.low >= 50.0)
+                );
+            }
+        }
+    }
+    assert!(hidden > 50, "{hidden}");
+}
+
+#[test]
+fn a_share_is_withheld_if_the_rest_may_be_fewer_than_the_floor() {
+    let with_audience = |audience: f64| {
+        let site = (D::Site, &["bbc.co.uk"][..]);
+        let women = |row: &[String]| if row[1] == "F+" { audience } else { 0.0 };
+        let release = Release::new("web_audience", "2026-10", "1-7")
+            .with(&[], &[], |_| 10_000.0)
+            .with(&[site], &[], |_| audience);
+        Operator::of([release.with(&[site, (D::GenderPlus, &["F+", "M+"])], &[], women)])
+    };
+    let of_site = Request::new(&REACH).only(D::Site, ["bbc.co.uk"]);
+    // The noise of both is 85, so 9,865 leave just 50.
+    let reach = |audience| with_audience(audience).one(&of_site).state;
+    assert_eq!([reach(9_860.0), reach(9_870.0)], [State::Published, State::Withheld]);
+    let genders = with_audience(5_000.0)
+        .all(&of_site.clone().of(&AUDIENCE).by(D::Gender).in_form(Form::Share));
+    assert!(
+        genders.iter().all(|share| share.figure().is_none()),
+        "nearly all are women: {genders:?}"
+    );
+}
+
+#[test]
+fn a_reader_of_some_places_gets_no_total_of_all() {
+    let release = Release::new("visitors", "2026-10", "1-7").with(
+        &[(D::PresentIn, &DISTRICTS)],
+        &["rows"],
+        |_| 1_000.0,
+    );
+    let mut operator = Operator::of([release]);
+    assert_eq!(operator.one(&Request::new(&STAYS)).value(), Some(7_000.0));
+    operator.sees_some_places_only = true;
+    assert!(Estimator::new(&operator).unwrap().estimate(&Request::new(&STAYS)).unwrap().is_none());
+}

@@ -1,0 +1,142 @@
+//! One thing has one number, however it is asked for.
+
+use publication::dimension::Dimension as D;
+use reference::AgeBand;
+
+use super::operator::{DISTRICTS, Operator, Release, days};
+use crate::measure::{self, DAILY_VISITORS, PEOPLE, VISITORS, VISITS};
+use crate::{Against, Basis, Estimate, Estimator, Form, Request, When};
+
+/// Two months of four products, with cells of all sizes; about a tenth of them are hidden.
+pub fn generated(seed: u64) -> Operator {
+    let rng = std::cell::RefCell::new(fastrand::Rng::with_seed(seed));
+    let draw = |most: f64| (most * rng.borrow_mut().f64().powi(2)).round();
+    let (places, ages) = ((D::PresentIn, &DISTRICTS[..]), AgeBand::ALL.map(AgeBand::label));
+    let sites = (D::Site, &["bbc.co.uk", "sky.com", "tesco.com"][..]);
+    let month = |period| {
+        let mut web = Release::new("web_audience", period, "1-14")
+            .with(&[], &[], |_| 500_000.0)
+            .with(&[(D::AgeBand, &ages)], &[], |_| 70_000.0)
+            .with(&[sites], &[], |_| 150_000.0)
+            .with(&[sites, (D::AgeBand, &ages)], &[], |_| draw(20_000.0));
+        web.manifest.cells_withdrawn = seed % 2;
+        [
+            Release::footfall(period, "1-14", |_, _| draw(20_000.0)),
+            Release::new("visitors", period, "1-14").with(&[places], &["rows"], |_| 90_000.0).with(
+                &[places, (D::Segment, &["resident", "worker", "visitor"])],
+                &["rows"],
+                |_| draw(20_000.0),
+            ),
+            Release::new("catchment", period, "1-14").with(&[places], &[], |_| 90_000.0).with(
+                &[(D::District, &DISTRICTS), places],
+                &[],
+                |row| if row[0] == row[1] { 30_000.0 } else { draw(9_000.0) },
+            ),
+            web,
+        ]
+    };
+    Operator::of(["2026-09", "2026-10"].into_iter().flat_map(month))
+}
+
+/// Every request for whole lists that the tables of an operator answer, in every form.
+pub fn lists(operator: &Operator) -> Vec<Request> {
+    let (estimator, mut requests) = (Estimator::new(operator).unwrap(), Vec::new());
+    for measure in measure::ALL {
+        for layout in estimator.layouts(measure, &When::Newest, Basis::Adults).unwrap() {
+            let mut keys = layout.keys().to_vec();
+            keys.sort_by_key(|key| !measure.subjects.contains(key));
+            let request = keys.into_iter().fold(Request::new(measure), Request::by);
+            let forms =
+                [Form::Count, Form::Share, Form::Index].map(|form| request.clone().in_form(form));
+            let all = forms.into_iter().chain([request.against(Against::Before)]);
+            requests.extend(all.filter(|request| {
+                estimator.estimate(request).is_ok_and(|answer| answer.is_some())
+            }));
+        }
+    }
+    requests
+}
+
+fn stated(estimate: &Estimate) -> String {
+    format!(
+        "{:?} {:?} {}",
+        estimate.state,
+        estimate.figure(),
+        serde_json::to_string(&estimate.comparison).unwrap()
+    )
+}
+
+#[test]
+fn a_figure_is_the_same_alone_and_in_a_list() {
+    let mut compared = 0;
+    for seed in 0..2 {
+        let (operator, mut rng) = (generated(seed), fastrand::Rng::with_seed(seed));
+        for list in lists(&operator) {
+            let mut rows = operator.all(&list);
+            rng.shuffle(&mut rows);
+            for row in rows.iter().take(4) {
+                let mut alone = Request { by: Vec::new(), ..list.clone() };
+                for (key, label) in list.by.iter().zip(&row.labels) {
+                    alone = match key {
+                        D::Day if list.against.is_some() => alone.by(D::Day),
+                        D::Day => alone.during(days(label, 1)),
+                        _ => alone.only(*key, [label]),
+                    };
+                }
+                alone.by.extend(list.by.last().filter(|_| list.form == Form::Share));
+                let is_the_row =
+                    |other: &Estimate| other.labels.iter().all(|label| row.labels.contains(label));
+                let found = operator.all(&alone).into_iter().find(is_the_row).unwrap();
+                assert_eq!(
+                    stated(&found),
+                    stated(row),
+                    "seed {seed}: {:?} of {} {:?}",
+                    row.labels,
+                    list.measure.name,
+                    list.form
+                );
+                compared += 1;
+            }
+        }
+    }
+    assert!(compared > 200, "{compared}");
+}
+
+#[test]
+fn workers_and_other_visitors_add_up_to_the_visitors_in_every_measure_that_has_them() {
+    let (operator, mut whole) = (generated(2), 0);
+    for place in DISTRICTS {
+        let visitors = Request::new(&VISITORS).only(D::PresentIn, [place]);
+        let total = operator.one(&visitors).value().unwrap();
+        let parts = operator.all(&visitors.clone().by(D::Segment));
+        if parts.iter().all(|part| part.value().is_some()) {
+            assert!(
+                (parts.iter().filter_map(Estimate::value).sum::<f64>() - total).abs() < 1e-6,
+                "{place}"
+            );
+            whole += 1;
+        }
+        for key in [D::Segment, D::District] {
+            let people = operator.all(&visitors.clone().of(&PEOPLE).by(key));
+            for part in operator.all(&visitors.clone().by(key)) {
+                assert_eq!(
+                    stated(people.iter().find(|other| other.labels == part.labels).unwrap()),
+                    stated(&part)
+                );
+            }
+        }
+    }
+    assert!(whole > 2, "{whole}");
+}
+
+#[test]
+fn all_measured_days_are_their_month_and_visits_are_its_daily_visitors_times_those_days() {
+    let operator = generated(3);
+    let month = Request::new(&VISITS).only(D::PresentIn, ["LU2"]);
+    assert_eq!(
+        stated(&operator.one(&month.clone().during(days("2026-10-01", 14)))),
+        stated(&operator.one(&month))
+    );
+    let daily = operator.one(&month.clone().of(&DAILY_VISITORS)).value().unwrap();
+    assert!((operator.one(&month).value().unwrap() - 14.0 * daily).abs() < 1e-6);
+}
