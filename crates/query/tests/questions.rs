@@ -19,6 +19,7 @@ mod questions {
     mod budget;
     mod canary;
     mod database;
+    mod event;
     mod evidence;
     mod files;
     mod frozen;

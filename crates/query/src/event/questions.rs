@@ -1,26 +1,26 @@
 //! The questions about an event, all of the view `presence`: who was seen at the venue, and who anywhere.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use access::{Happened, Trail};
+use engine::publish;
 use engine::run::{Partner, Run, of_access};
-use error::Result;
+use error::{Code, Error, Result};
+use estimator::crowd::{self, Counts, Groups, HomeWeights};
 use jiff::civil::Date;
+use ledger::disk::Machine;
 use planning::policy::{Policy, Within};
 use privacy::Budget;
-use publication::{Period, Ratio};
+use publication::{Period, Publication, Ratio};
 use serde_json::Value;
 
 use super::request::EventRequest;
-use super::weights::HomeWeights;
 use crate::answer::notices::{Caution, Notices};
+use crate::answer::question_cost::Paid;
 use crate::plan::catalog::Database;
 use crate::plan::snapshot_cache::SnapshotCache;
 use crate::session::QuerySession;
 use crate::session::planner::Decision;
-
-/// The published people of each group, by its label; a total has the empty label.
-pub type Groups = BTreeMap<String, Ratio>;
 
 /// What questions group by. Age has three bands, since a crowd seldom fills all seven.
 pub const HOURS: &str = "p.hour";
@@ -32,10 +32,45 @@ pub const AGES: &str = "CASE WHEN s.age_band IN ('18-24', '25-34') THEN '18-34' 
 /// A group is published from the floor and about four times the accuracy.
 const THRESHOLD_ACCURACIES: u32 = 4;
 
+/// A tenth: if the ordinary day lacks so much more of its masts' time than the event does, that may be why a group is hidden.
+const LOST_SHARE_HIDING: f64 = 0.1;
+
+/// The groups of one answer, and what it says in public of why others are hidden.
+struct Answered {
+    groups: Groups,
+    /// Whether it may hide a group that passed its threshold.
+    suppresses: bool,
+    /// The largest share of a group's time in which masts had failed, were shut or were withheld.
+    lost_share: f64,
+}
+
+/// The people beyond those of the ordinary day, in each group that has a figure.
+pub struct Excess {
+    pub groups: Groups,
+    /// A day on which a group is hidden that may be large.
+    withheld_on: Option<Date>,
+}
+
+impl Excess {
+    /// The groups, for a figure that needs all of them.
+    pub fn complete(self, event: &EventRequest) -> Result<Groups> {
+        let Some(day) = self.withheld_on else { return Ok(self.groups) };
+        let what = format!(
+            "the count at the venue on {day} is withheld and may be large, so no crowd can be told from the ordinary day"
+        );
+        Err(Error::input(Code::I52, what).remedy(if day == event.day {
+            "name other hours or districts"
+        } else {
+            "name another ordinary day (--ordinary-day)"
+        }))
+    }
+}
+
 /// An event, and the session in which it is asked about.
 pub struct EventQuestions<'run> {
     pub request: &'run EventRequest,
     pub policy: &'run Policy,
+    run: &'run Run<'run>,
     session: QuerySession<'run>,
     trail: Trail,
     /// Whom the trail names for each charge.
@@ -59,6 +94,7 @@ impl<'run> EventQuestions<'run> {
         Ok(Self {
             request,
             policy: run.policy,
+            run,
             session: QuerySession::open(run, &SnapshotCache::default(), database, partner.clone())?,
             trail: Trail::of(&run.instance.root),
             user: None,
@@ -99,22 +135,24 @@ impl<'run> EventQuestions<'run> {
             .try_fold(Budget::ZERO, |sum, it| Ok(sum.saturating_add(self.session.cost(it)?.due)))
     }
 
-    /// How many more people were seen at the venue than on the ordinary day, in each group that the day of the event publishes.
-    pub fn excess(&mut self, by: Option<&str>, hours: &[u8], within: Within) -> Result<Groups> {
-        let mut groups = self.people(by, &self.at_venue(self.request.day, hours), within)?;
-        if groups.is_empty() {
-            return Ok(groups);
+    /// How many more people were seen at the venue than on the ordinary day.
+    pub fn excess(&mut self, by: Option<&str>, hours: &[u8], within: Within) -> Result<Excess> {
+        let (day, ordinary_day) = (self.request.day, self.request.ordinary_day);
+        let event = self.answer(by, &self.at_venue(day, hours), within)?;
+        let suppressed_on = event.suppresses.then_some(day);
+        if event.groups.is_empty() {
+            return Ok(Excess { groups: event.groups, withheld_on: suppressed_on });
         }
-        let ordinary = self.people(by, &self.at_venue(self.request.ordinary_day, hours), within)?;
+        let ordinary = self.answer(by, &self.at_venue(ordinary_day, hours), within)?;
+        // A stored answer keeps the districts that it lacked, even after its day is loaded again.
+        let hides_only_small =
+            !ordinary.suppresses && ordinary.lost_share < event.lost_share + LOST_SHARE_HIDING;
         let threshold = f64::from(self.policy.floor.people())
             + f64::from(THRESHOLD_ACCURACIES * within.people());
-        let hidden = Ratio { value: threshold / 2.0, lo: 0.0, hi: threshold };
-        for (label, people) in &mut groups {
-            let usual = ordinary.get(label).unwrap_or(&hidden);
-            *people =
-                Ratio::sum([*people, Ratio { value: -usual.value, lo: -usual.hi, hi: -usual.lo }]);
-        }
-        Ok(groups)
+        let ordinary = Counts::new(ordinary.groups, hides_only_small.then_some(threshold));
+        let lacks_a_group = event.groups.keys().any(|label| !ordinary.knows(label));
+        let withheld_on = lacks_a_group.then_some(ordinary_day).or(suppressed_on);
+        Ok(Excess { groups: crowd::excess(&event.groups, &ordinary), withheld_on })
     }
 
     /// Who was seen anywhere in these hours of the ordinary day; without hours, in its whole month.
@@ -181,6 +219,15 @@ impl<'run> EventQuestions<'run> {
         conditions: &[String],
         within: Within,
     ) -> Result<Groups> {
+        Ok(self.answer(by, conditions, within)?.groups)
+    }
+
+    fn answer(
+        &mut self,
+        by: Option<&str>,
+        conditions: &[String],
+        within: Within,
+    ) -> Result<Answered> {
         let decision = self.decide(by, conditions, within)?;
         let mut notices = Notices::default();
         let answer = self.session.answer_and_tell(&decision, &mut notices)?;
@@ -204,7 +251,34 @@ impl<'run> EventQuestions<'run> {
                 ["people", "people_lo", "people_hi"].map(|column| row[column].as_f64());
             Some((label, Ratio { value: value?, lo: lo?, hi: hi? }))
         };
-        Ok(answer.to_json()?.as_array().into_iter().flatten().filter_map(group).collect())
+        let groups = answer.to_json()?.as_array().into_iter().flatten().filter_map(group).collect();
+        let mut answered = Answered { groups, suppresses: false, lost_share: 0.0 };
+        for paid in &answer.paid {
+            let stored = self.stored(&decision, paid)?;
+            answered.suppresses |=
+                stored.as_ref().is_none_or(|stored| stored.manifest.cells_withdrawn > 0);
+            let shares = stored
+                .iter()
+                .flat_map(|stored| stored.sheet.rows.iter().map(|row| stored.sheet.outage(row)));
+            answered.lost_share = shares.fold(answered.lost_share, f64::max);
+        }
+        Ok(answered)
+    }
+
+    /// The answer that a question was read from.
+    fn stored(&self, decision: &Decision, paid: &Paid) -> Result<Option<Publication>> {
+        for planned in decision.paid_questions() {
+            if let Some((stored, _)) = planned.stands.get() {
+                return Ok(Some(stored.clone()));
+            }
+            let answers = self.run.shared_answers(&planned.priced.plan)?;
+            if let Some((_, (path, digest))) =
+                answers.iter().find(|(answer, _)| answer.id == paid.id)
+            {
+                return publish::read(&Machine, path, digest).map(Some);
+            }
+        }
+        Ok(None)
     }
 }
 

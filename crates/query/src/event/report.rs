@@ -4,15 +4,16 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use engine::run::{Partner, Run};
 use error::{Error, Result};
+use estimator::crowd::{Crowd, Groups, Seen, sightings};
 use jiff::civil::Date;
 use planning::policy::Within;
 use privacy::Budget;
 use publication::Ratio;
-use publication::crowd::{OrdinaryUse, Sightings};
+use publication::crowd::OrdinaryUse;
 use reference::Level;
 use serde::Serialize;
 
-use super::questions::{AGES, EventQuestions, GENDERS, Groups, HOMES, HOURS, clock};
+use super::questions::{AGES, EventQuestions, GENDERS, HOMES, HOURS, clock};
 use super::request::EventRequest;
 
 /// The whole network is counted to within one in so many of its customers.
@@ -64,7 +65,8 @@ impl EventRequest {
     /// Asks one question after another for a partner's user, and stops paying once there is no crowd to describe.
     ///
     /// # Errors
-    /// As [`Self::cost_at_most`]; `L…` when the budget ends before the attendance is known.
+    /// As [`Self::cost_at_most`]; `L…` when the budget ends before the attendance is known, and `I52` when an answer
+    /// withholds a count that the attendance needs.
     pub fn ask(&self, run: &Run<'_>, partner: &Partner, user: Option<&str>) -> Result<EventReport> {
         let mut questions = EventQuestions::open(self, run, partner)?;
         questions.cost_at_most()?;
@@ -93,34 +95,33 @@ impl EventReport {
         let (event, policy) = (questions.request, questions.policy);
         let (hours, around, floor) =
             (event.each_hour(), event.hours_around(), f64::from(policy.floor.people()));
-        let is_clear = |people: &Ratio| people.lo >= floor;
         let Some(weights) = questions.weights()? else { return Ok(()) };
-        let Some(seen) = questions.excess(None, &hours, event.within)?.remove("").filter(is_clear)
-        else {
+        let everybody = questions.excess(None, &hours, event.within)?.complete(event)?.remove("");
+        self.has_outage = questions.has_outage;
+        let Some(seen) = everybody.and_then(|people| Seen::new(people, weights, floor)) else {
             return Ok(());
         };
-        self.has_outage = questions.has_outage;
-        self.seen = Some(seen.times(weights.of_crowd(seen.value, &Groups::new())).rounded(0));
-        let mut active = questions.excess(Some(HOURS), &hours, event.within)?;
-        let Some(at_venue) = sightings(event, seen, &active) else { return Ok(()) };
+        self.seen = Some(seen.people());
+        let mut active = questions.excess(Some(HOURS), &hours, event.within)?.complete(event)?;
+        let Some(at_venue) = seen.sightings(&active, hours.len()) else { return Ok(()) };
         let Some((usual, mut active_anywhere)) = ordinary_use(questions)? else { return Ok(()) };
-        let Some(crowd) = usual.crowd(at_venue) else { return Ok(()) };
+        let Some(crowd) = Crowd::new(seen, at_venue, &usual) else { return Ok(()) };
 
         // An attendance that was paid for is told, even if the budget or the customer record allows nothing more.
         let mut left_out = |name: &str, cause: Error| {
             let why = if cause.is_for_clients() { cause.what() } else { cause.code().as_str() };
             self.left_out.push(format!("{name} are left out: {why}"));
         };
-        let origins = questions.excess(Some(HOMES), &hours, event.within);
-        let mut origins = origins.map_err(|cause| left_out("origins", cause)).unwrap_or_default();
-        origins.retain(|_, people| is_clear(people));
-        let weight = weights.of_crowd(seen.value, &origins);
-        [self.seen, self.attendance] = [seen, crowd].map(|it| Some(it.times(weight).rounded(0)));
-        let (coarser, for_each_seen) = (event.coarser(), crowd.times(1.0 / seen.value));
+        let homes = questions.excess(Some(HOMES), &hours, event.within).map(|excess| excess.groups);
+        let crowd = crowd
+            .with_origins(homes.map_err(|cause| left_out("origins", cause)).unwrap_or_default());
+        (self.seen, self.attendance) = (Some(crowd.seen()), Some(crowd.attendance()));
+        self.origins = crowd.origins();
+        let coarser = event.coarser();
         if !around.is_empty() {
             let within = network_accuracy(usual.customers, coarser);
             let asked = questions.excess(Some(HOURS), &around, coarser).and_then(|more| {
-                active.extend(more);
+                active.extend(more.groups);
                 questions.network(Some(HOURS), &around, within)
             });
             match asked {
@@ -128,41 +129,21 @@ impl EventReport {
                 Err(cause) => left_out("the hours before and after", cause),
             }
         }
-        let scaled = |people: Ratio, factor: Ratio| {
-            let product = Ratio::of([people, factor], |[people, factor]| people * factor * weight);
-            product.filter(|_| is_clear(&people)).map(|it| it.rounded(0))
-        };
-        let all_scaled = |groups: Groups, factor: Ratio| -> Groups {
-            groups
-                .into_iter()
-                .filter_map(|(label, people)| Some((label, scaled(people, factor)?)))
-                .collect()
-        };
         let mut detail = |name: &str, by: &str| {
-            let groups =
-                questions.excess(Some(by), &hours, coarser).map_err(|cause| left_out(name, cause));
-            all_scaled(groups.unwrap_or_default(), for_each_seen)
+            let parts = questions
+                .excess(Some(by), &hours, coarser)
+                .map(|excess| crowd.parts(&excess.groups));
+            parts.map_err(|cause| left_out(name, cause)).unwrap_or_default()
         };
-        for (home, people) in origins {
-            let adults = scaled(people, for_each_seen.times(weights.of_home(&home) / weight));
-            self.origins.extend(adults.map(|it| (home, it)));
-        }
         if event.has_profile {
             (self.ages, self.genders) = (detail("ages", AGES), detail("genders", GENDERS));
         }
-        // Phones fall silent at night, in a crowd as elsewhere. So an hour's crowd follows its share of the network's
-        // active phones: if that is 10 % during the event and 5 % an hour before, half of the crowd had come.
-        let share_of_event = at_venue.person_hours.value / usual.sightings.person_hours.value;
         for label in hours.into_iter().chain(around).map(clock) {
             let Some(anywhere) = active_anywhere.get(&label) else { continue };
-            let for_each_phone = crowd.over(anywhere.times(share_of_event));
-            let people = active
-                .get(&label)
-                .zip(for_each_phone)
-                .and_then(|(phones, each)| scaled(*phones, each.at_least(1.0)));
+            let people = active.get(&label).and_then(|phones| crowd.in_hour(*phones, *anywhere));
             self.crowd_by_hour.insert(label, people);
         }
-        self.build_up = all_scaled(active, Ratio::exact(1.0));
+        self.build_up = crowd.active_phones(&active);
         let name = |code: &String| {
             Some((code.clone(), policy.geography.label_of(Level::Lad, code)?.to_owned()))
         };
@@ -231,7 +212,7 @@ fn ordinary_use(questions: &mut EventQuestions<'_>) -> Result<Option<(OrdinaryUs
     let people = questions.network(None, &event.each_hour(), within)?.remove("");
     let by_hour = questions.network(Some(HOURS), &event.each_hour(), within)?;
     let hours = event.hours.end - event.hours.start;
-    let seen = people.and_then(|people| sightings(event, people, &by_hour));
+    let seen = people.and_then(|people| sightings(people, &by_hour, event.hours.len()));
     Ok(seen.map(|sightings| (OrdinaryUse { hours, customers, sightings }, by_hour)))
 }
 
@@ -239,10 +220,4 @@ fn network_accuracy(customers: Ratio, finest: Within) -> Within {
     let enough =
         Within::all().filter(|step| f64::from(step.people()) * NETWORK_PARTS <= customers.value);
     enough.fold(finest, Within::max)
-}
-
-/// None unless each hour of the event is published.
-fn sightings(event: &EventRequest, people: Ratio, by_hour: &Groups) -> Option<Sightings> {
-    (by_hour.len() == event.hours.len())
-        .then(|| Sightings { people, person_hours: Ratio::sum(by_hour.values().copied()) })
 }

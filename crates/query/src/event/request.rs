@@ -90,7 +90,7 @@ impl EventRequest {
                     .remedy(remedy));
             }
         }
-        Ok(())
+        self.check_like_counts(&Vault::open(instance)?)
     }
 }
 
