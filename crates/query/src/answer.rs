@@ -2,6 +2,7 @@
 //!
 //! Only published cells become rows. A cell below the quorum and an empty cell are both simply absent.
 
+pub(crate) mod corrections;
 pub(crate) mod free_part;
 mod month_sums;
 pub(crate) mod notices;
@@ -21,6 +22,7 @@ use privacy::{Floor, Percent};
 use publication::dimension::Dimension;
 use publication::{ALL, Allowance, Estimate, Measure, Partition, Period, Row, Sheet, View, Word};
 
+use self::corrections::Corrections;
 use self::month_sums::MonthSums;
 use super::price::{Reading, Readings};
 use crate::analyse::answer_layout::Key;
@@ -72,7 +74,14 @@ impl Rows {
     }
 
     /// Adds the published answer of a question. A number that no answer has for a group stays NULL.
-    pub fn add(&mut self, asked: &Asked, sheet: &Sheet, readings: &Readings) -> Vec<Placement> {
+    /// With `corrections`, the sheet is that of their adults.
+    pub fn add(
+        &mut self,
+        asked: &Asked,
+        sheet: &Sheet,
+        readings: &Readings,
+        corrections: Option<&Corrections<'_>>,
+    ) -> Vec<Placement> {
         let (mut placements, shares_rows) = (Vec::new(), asked.outputs.contains(&Output::Absent));
         let (question, layout) = (&asked.question, &asked.layout);
         if asked.adds_months {
@@ -100,8 +109,9 @@ impl Rows {
                     .enumerate()
                     .filter(|(_, (_, dimensions))| readings.len() == 1 || dimensions == set)
             };
-            for (group, rows) in groups(sheet, set, reading).iter().enumerate() {
-                let mut cell = Cell::of(rows, sheet);
+            for (group, positions) in group_positions(sheet, set, reading).iter().enumerate() {
+                let rows = rows_at(sheet, positions);
+                let mut cell = Cell::of(&rows, sheet);
                 if cell.is_none() && (!asked.adds_months || sheet.is_missing(rows[0])) {
                     continue;
                 }
@@ -119,6 +129,9 @@ impl Rows {
                     let mut known: Bins<'_> = bins.clone().into_iter().chain(asked).collect();
                     known.retain(|dimension, _| question.selection.merge(*dimension).is_none());
                     cell.widen(allowance, &known);
+                }
+                if let Some((corrections, cell)) = corrections.zip(cell.as_mut()) {
+                    cell.correct(|measure| corrections.figure(positions, measure, self.in_ranges));
                 }
                 for (set, (own, _)) in sets() {
                     let key = |at: usize| own.contains(&at).then(|| keys[at](&bins));
@@ -289,6 +302,19 @@ pub fn groups<'sheet>(
     set: &[Dimension],
     reading: &Reading,
 ) -> Vec<Vec<&'sheet Row>> {
+    group_positions(sheet, set, reading).iter().map(|positions| rows_at(sheet, positions)).collect()
+}
+
+fn rows_at<'sheet>(sheet: &'sheet Sheet, positions: &[usize]) -> Vec<&'sheet Row> {
+    positions.iter().map(|position| &sheet.rows[*position]).collect()
+}
+
+/// Where the rows of each of the [`groups`] stand in the sheet.
+fn group_positions<'sheet>(
+    sheet: &'sheet Sheet,
+    set: &[Dimension],
+    reading: &Reading,
+) -> Vec<Vec<usize>> {
     let place = |dimension: &Dimension| sheet.keys.iter().position(|it| it == dimension);
     let only: Vec<(Option<usize>, &BTreeSet<String>)> =
         reading.only.iter().map(|(dimension, bins)| (place(dimension), bins)).collect();
@@ -297,16 +323,18 @@ pub fn groups<'sheet>(
         at.and_then(|at| row.labels.get(at)).map_or(ALL, Word::as_str)
     };
     let mut places: BTreeMap<Vec<&str>, usize> = BTreeMap::new();
-    let mut all: Vec<Vec<&Row>> = Vec::new();
-    for row in sheet.rows.iter().filter(|it| it.level == *reading.table) {
+    let mut all: Vec<Vec<usize>> = Vec::new();
+    for (position, row) in
+        sheet.rows.iter().enumerate().filter(|(_, row)| row.level == *reading.table)
+    {
         if !only.iter().all(|(at, bins)| bins.contains(label(row, *at))) {
             continue;
         }
         let key = keys.iter().map(|at| label(row, *at)).collect();
         let at = *places.entry(key).or_insert(all.len());
         match all.get_mut(at) {
-            Some(group) => group.push(row),
-            None => all.push(vec![row]),
+            Some(group) => group.push(position),
+            None => all.push(vec![position]),
         }
     }
     all
@@ -368,6 +396,14 @@ impl<'cell> Cell<'cell> {
         for (figure, measure) in sums.chain([(&mut self.people, None)]) {
             let [lo, hi] = allowance.range(*figure, measure, &bin);
             (figure.lo, figure.hi) = (lo.unwrap_or_default(), hi.unwrap_or(OPEN));
+        }
+    }
+
+    /// Replaces its people and each published sum by the corrected figure, where there is one.
+    fn correct(&mut self, corrected: impl Fn(Option<Measure>) -> Option<Estimate>) {
+        self.people = corrected(None).unwrap_or(self.people);
+        for (sum, measure) in self.sums.iter_mut().zip(&self.sheet.measures) {
+            *sum = sum.map(|weighted| corrected(Some(*measure)).unwrap_or(weighted));
         }
     }
 

@@ -35,6 +35,7 @@ use vault::Vault;
 use self::planner::{Decision, Planner};
 pub use self::quote::{Price, Quote, Remaining};
 use crate::answer::Rows;
+use crate::answer::corrections::Corrections;
 use crate::answer::free_part::Work;
 use crate::answer::notices::{Caution, Notices, PUBLISHED_ALREADY};
 use crate::answer::question_cost::Paid;
@@ -450,10 +451,15 @@ impl<'run> QuerySession<'run> {
             }
             if let Some((publication, readings)) = published {
                 let (plan, sheet) = (&planned.priced.plan, &publication.sheet);
-                let weighted =
-                    weighers.get(&plan.period).map(|it| it.weigh(plan, sheet).applied_to(sheet));
-                let printed = weighted.as_ref().unwrap_or(sheet);
-                let placements = answers[planned.slot].add(&planned.asked, printed, &readings);
+                let rows = &mut answers[planned.slot];
+                let placements = if let Some(weigher) = weighers.get(&plan.period) {
+                    let adults = weigher.weigh(plan, sheet).applied_to(sheet);
+                    let corrections =
+                        Corrections::of(&publication, |labelled| weigher.weigh(plan, labelled))?;
+                    rows.add(&planned.asked, &adults, &readings, corrections.as_ref())
+                } else {
+                    rows.add(&planned.asked, sheet, &readings, None)
+                };
                 guards[planned.slot].add(&planned.asked, &publication, &readings, &placements);
             }
         }

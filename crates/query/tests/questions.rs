@@ -18,6 +18,7 @@ mod questions {
     mod batch;
     mod budget;
     mod canary;
+    mod corrections;
     mod database;
     mod event;
     mod evidence;

@@ -1,0 +1,137 @@
+//! The estimator's figures for the cells of a weighted answer, so that a question and a page give a thing one number.
+//!
+//! A condition that leaves one label counts as a key with that label: visitors are corrected alike whether they were
+//! grouped by segment or chosen by it. A cell that mixes labels which the method misses differently has no kind, and is
+//! only weighted. So is every cell that was measured before there were corrections.
+
+use engine::publish::corrections::version_of;
+use estimator::model::Origin;
+use estimator::{Model, Quantity, SheetTable};
+use publication::dimension::Dimension;
+use publication::{
+    ALL, Estimate, Filter, Manifest, Measure, OTHER, Partition, Publication, Row, Sheet, View,
+    Weighted, Word,
+};
+
+use super::OPEN;
+use crate::error::Result;
+
+/// The cells of one answer or release, as the estimator takes them.
+pub struct Corrections<'answer> {
+    model: &'static Model,
+    manifest: &'answer Manifest,
+    /// The customers' rows in their order, with the labels that conditions fix.
+    sheet: Sheet,
+    weighted: Weighted,
+}
+
+impl<'answer> Corrections<'answer> {
+    /// Those of an answer, if it has any; `weigh` gives the adults of a sheet.
+    ///
+    /// # Errors
+    /// As [`Model::built_in`].
+    pub fn of(
+        answer: &'answer Publication,
+        weigh: impl FnOnce(&Sheet) -> Weighted,
+    ) -> Result<Option<Self>> {
+        let (manifest, question) = (&answer.manifest, answer.manifest.question.as_ref());
+        // `presence` counts sightings and says so. A cohort, or a condition on several keys at once, has no kind.
+        let has_kinds = question.is_none_or(|asked| {
+            asked.view != View::Presence
+                && asked.selection.cohorts.is_empty()
+                && asked.selection.joint.is_none()
+        });
+        if !has_kinds || version_of(manifest).is_none() {
+            return Ok(None);
+        }
+        // Labels decide the released range, which limits an estimate, so they are set before the weighing.
+        let sheet = with_fixed_labels(&answer.sheet, question.map_or(&[], |asked| &asked.filters));
+        Ok(Some(Self { model: Model::built_in()?, manifest, weighted: weigh(&sheet), sheet }))
+    }
+
+    /// The people, or a sum, of the rows at some positions together, with a range or with the interval of the noise.
+    /// None if a row has no such figure, or no kind describes it.
+    pub fn figure(
+        &self,
+        positions: &[usize],
+        measure: Option<Measure>,
+        in_ranges: bool,
+    ) -> Option<Estimate> {
+        let (mut parts, mut is_lower_bound) = (Vec::new(), false);
+        for &position in positions {
+            let row = Some(&self.sheet.rows[position]).filter(|row| !self.mixes_kinds(row))?;
+            let mut key_positions: Vec<usize> =
+                (0..self.sheet.keys.len()).filter(|key| row.labels[*key] != *ALL).collect();
+            key_positions.sort_by_key(|key| self.sheet.keys[*key]);
+            let keys: Vec<Dimension> =
+                key_positions.iter().map(|key| self.sheet.keys[*key]).collect();
+            let cell = SheetTable::cell_at(
+                &self.sheet,
+                Some(&self.weighted),
+                position,
+                &key_positions,
+                measure,
+            );
+            let origin = Origin::new(
+                self.manifest,
+                &row.level,
+                &keys,
+                measure.map_or("people", Measure::name),
+            );
+            is_lower_bound |= cell.measured?.range_high.is_none();
+            parts.push(self.model.estimate(&origin, &cell)?);
+        }
+        let whole = Quantity::sum(&parts);
+        let [low, high] = if in_ranges { whole.range() } else { whole.noise_range() };
+        let least = if measure.is_none() { self.manifest.floor.into() } else { 0 };
+        let [value, lo, hi] = rounded(whole.value(), low, high).map(|number| number.max(least));
+        let hi = if in_ranges && is_lower_bound { OPEN } else { hi };
+        Some(Estimate { value, lo, hi, near_threshold: false })
+    }
+
+    /// Whether a row has the people of several labels of a key that decides its kind, and not those of all.
+    fn mixes_kinds(&self, row: &Row) -> bool {
+        let Some(question) = &self.manifest.question else { return false };
+        let label = |key: Dimension| {
+            let position = self.sheet.keys.iter().position(|other| *other == key)?;
+            Some(row.labels[position].as_str()).filter(|label| ![ALL, OTHER].contains(label))
+        };
+        let is_filtered =
+            |filter: &Filter| decides_kind(filter.dimension) && label(filter.dimension).is_none();
+        let is_merged = |merge: &Partition| {
+            let mut merged = merge.groups.iter().filter(|group| group.len() > 1);
+            decides_kind(merge.dimension)
+                && label(merge.dimension)
+                    .is_some_and(|label| merged.any(|group| Partition::label(group) == label))
+        };
+        question.filters.iter().any(is_filtered) || question.selection.merges.iter().any(is_merged)
+    }
+}
+
+/// Some days are missed as a shorter month is, and some ages as each of them is.
+fn decides_kind(key: Dimension) -> bool {
+    let is_attribute = key.partitions_people() && !key.is_home();
+    !is_attribute && !matches!(key, Dimension::Day | Dimension::DayType)
+}
+
+/// The sheet that grouping would have given, in place of each condition that leaves one label.
+fn with_fixed_labels(sheet: &Sheet, filters: &[Filter]) -> Sheet {
+    let mut labelled = sheet.clone();
+    for filter in filters.iter().filter(|filter| !sheet.keys.contains(&filter.dimension)) {
+        let [label] = filter.bins.as_slice() else { continue };
+        let label = Word::from(label.as_str());
+        labelled.keys.push(filter.dimension);
+        for row in &mut labelled.rows {
+            row.labels = row.labels.iter().chain([&label]).cloned().collect();
+        }
+    }
+    labelled
+}
+
+/// Whole numbers, with the ends rounded outwards as the estimator rounds them.
+#[expect(clippy::as_conversions, clippy::cast_possible_truncation, reason = "below 2^53")]
+fn rounded(value: f64, low: f64, high: f64) -> [i64; 3] {
+    // An end that was whole comes back from its logarithm with other last digits.
+    const SLACK: f64 = 1e-6;
+    [value.round(), (low + SLACK).floor(), (high - SLACK).ceil()].map(|number| number as i64)
+}
