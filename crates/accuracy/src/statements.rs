@@ -56,10 +56,9 @@ pub fn score(world: &World, model: &Model, tallies: &mut Tallies) -> Result<()> 
     for level in [Dimension::PresentIn, Dimension::PresentLad] {
         judge.changes_over_time(level)?;
         judge.comparisons(&DAILY_VISITORS, level)?;
-        judge.peaks(&VISITS, level, Dimension::Day, None)?;
         for day_type in DAY_TYPES {
-            judge.peaks(&DAILY_VISITORS, level, Dimension::Hour, Some(day_type))?;
-            judge.peaks(&PRESENT, level, Dimension::Hour, Some(day_type))?;
+            judge.peaks(&DAILY_VISITORS, level, day_type)?;
+            judge.peaks(&PRESENT, level, day_type)?;
         }
         for key in [Dimension::AgeBand, Dimension::GenderPlus, Dimension::VisitFrequency] {
             judge.shares(&VISITORS, level, key)?;
@@ -137,6 +136,20 @@ impl Judge<'_> {
                 })
                 .sum()
         };
+        for (week, place) in days
+            .rchunks_exact(7)
+            .flat_map(|week| Self::by_subject(&dated).into_keys().map(move |place| (week, place)))
+        {
+            let request =
+                self.request(&VISITS).only(level, [place]).during(When::Days(week.to_vec()));
+            if let Some(busiest) = finding::busiest_day(&self.estimator, &request)? {
+                let stated = true_sum(self, place, &[busiest.labels[0].parse()?]);
+                self.note(
+                    "busiest day",
+                    week.iter().all(|day| true_sum(self, place, &[*day]) <= stated),
+                );
+            }
+        }
         for pair in days.windows(2) {
             let request = of_places
                 .clone()
@@ -245,17 +258,10 @@ impl Judge<'_> {
         Ok(())
     }
 
-    /// The busiest day or hours of each place, where at most half of all may be it.
-    fn peaks(
-        &mut self,
-        measure: &'static Measure,
-        level: Dimension,
-        key: Dimension,
-        day_type: Option<&str>,
-    ) -> Result<()> {
-        let request = day_type.iter().fold(self.request(measure), |request, label| {
-            request.only(Dimension::DayType, [*label])
-        });
+    /// The busiest hours of each place, where at most half of all may be it.
+    fn peaks(&mut self, measure: &'static Measure, level: Dimension, day_type: &str) -> Result<()> {
+        let (key, request) =
+            (Dimension::Hour, self.request(measure).only(Dimension::DayType, [day_type]));
         let Some(answer) = self.estimator.estimate(&request.by(level).by(key))? else {
             return Ok(());
         };
@@ -267,17 +273,17 @@ impl Judge<'_> {
                 continue;
             };
             let truth = |estimate: &Estimate| {
-                let labels = [(level, place), (key, &estimate.labels[1])]
-                    .into_iter()
-                    .chain(day_type.map(|label| (Dimension::DayType, label)));
-                self.truth(&answer, &labels.collect::<Vec<_>>())
+                self.truth(
+                    &answer,
+                    &[(level, place), (key, &estimate.labels[1]), (Dimension::DayType, day_type)],
+                )
             };
             let Some(truths) = estimates.iter().map(truth).collect::<Option<Vec<f64>>>() else {
                 continue;
             };
             let largest = truths.iter().copied().fold(0.0, f64::max);
             self.note(
-                "busiest day or hours",
+                "busiest hours",
                 peak.contenders.iter().any(|contender| truths[*contender] >= largest),
             );
         }

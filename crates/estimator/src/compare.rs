@@ -1,7 +1,7 @@
 //! How an estimate differs from that of another period or place, or why that cannot be said.
 //!
-//! What the method misses on both sides cancels, since both have its source. Between periods, `calendar` first puts both
-//! on the same days of the week, and `spill` allows for a crowd next door.
+//! What the method misses on both sides cancels, since both have its source. Two releases are first read on one basis
+//! (`Model::on_basis`). Then `calendar` puts both on the same days of the week, and `spill` allows for a crowd next door.
 
 mod calendar;
 mod spill;
@@ -10,7 +10,7 @@ use std::collections::HashMap;
 
 use error::Result;
 use jiff::ToSpan;
-use publication::{Manifest, Period};
+use publication::{Inference, Manifest, Period};
 use serde::Serialize;
 
 use crate::estimate::{Answer, Estimate, Figure};
@@ -126,11 +126,16 @@ impl Comparison {
 }
 
 impl Change {
-    fn new(now: &Quantity, ratio: Quantity, days: Option<usize>, unit: Unit) -> Self {
-        let difference = now.combine(&ratio, |now, ratio| now - now / ratio.max(f64::MIN_POSITIVE));
+    /// `size` is the figure that is shown for this side, which the pair may have on another basis.
+    fn new(size: f64, pair: &Pair, unit: Unit) -> Self {
+        let (ratio, days) = (pair.now.over(&pair.before), pair.days);
+        let difference = pair
+            .now
+            .combine(&pair.before, |now, before| now - before)
+            .times(size / pair.now.value());
         let percent = |ratio: f64| 100.0 * (ratio - 1.0);
         Self {
-            before: now.value() / ratio.value(),
+            before: size / ratio.value(),
             percent: Figure::rounded(percent(ratio.value()), ratio.range().map(percent), 1),
             difference: Figure::rounded(
                 difference.value(),
@@ -190,13 +195,10 @@ impl<'published> Estimator<'published> {
         for estimate in &mut answer.estimates {
             let change = |pairs: &Pairs| {
                 let pair = pairs.get(&estimate.labels).filter(|pair| pair.before.value() > 0.0)?;
-                // A month's dates give its change, but its own table gives its size.
-                let size = if matches!(now.when, When::Days(_)) {
-                    &pair.now
-                } else {
-                    estimate.published()?
-                };
-                Some(Change::new(size, pair.now.over(&pair.before), pair.days, estimate.unit))
+                // The pair gives the change, but the figure that is shown gives its size.
+                let lacks_days = matches!(&now.when, When::Days(days) if pair.days.is_some_and(|compared| compared < days.len()));
+                let size = if lacks_days { &pair.now } else { estimate.published()? };
+                Some(Change::new(size.value(), pair, estimate.unit))
             };
             estimate.comparison = Some(match &pairs {
                 Ok(pairs) => {
@@ -252,6 +254,29 @@ impl<'published> Estimator<'published> {
         {
             return Ok(Err(obstacle));
         }
+        let is_one_release = answer
+            .releases
+            .iter()
+            .chain(&before.releases)
+            .all(|release| release.product != first.product || release.id == first.id)
+            && before.releases[0].id == first.id;
+        let basis =
+            first.inference.as_ref().and_then(Inference::density).filter(|_| !is_one_release);
+        self.compared_with.set(basis);
+        let pairs = self.pairs_on_one_basis(now, other);
+        self.compared_with.set(None);
+        pairs
+    }
+
+    fn pairs_on_one_basis(
+        &self,
+        now: &Request,
+        other: &Request,
+    ) -> Result<std::result::Result<Pairs, Break>> {
+        let Some((answer, before)) = &self.levels(now)?.zip(self.levels(other)?) else {
+            return Ok(Err(Break::OneHidden));
+        };
+        let first = answer.releases[0];
         let mut pairs = match self.on_one_calendar(now, answer, other, before)? {
             Ok(pairs) => pairs,
             Err(obstacle) => return Ok(Err(obstacle)),

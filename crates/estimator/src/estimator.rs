@@ -6,11 +6,12 @@ mod lookup;
 mod ratios;
 mod visitors;
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use error::Result;
+use publication::Density;
 
 pub use self::catchment::{Catchment, PoolMembers};
 pub use self::count::hides_only_small_cells;
@@ -33,6 +34,8 @@ pub struct Estimator<'published> {
     opened: RefCell<BTreeMap<(String, Basis), Tables>>,
     /// Whether a column has any number, by release, table and column.
     columns: RefCell<BTreeMap<[String; 3], bool>>,
+    /// While releases are compared, the one basis on which all their cells are read.
+    pub(crate) compared_with: Cell<Option<Density>>,
 }
 
 impl<'published> Estimator<'published> {
@@ -47,7 +50,13 @@ impl<'published> Estimator<'published> {
     /// With other constants, such as those that are being fitted.
     #[must_use]
     pub fn with_model(published: &'published dyn Published, model: &'published Model) -> Self {
-        Self { published, model, opened: RefCell::default(), columns: RefCell::default() }
+        Self {
+            published,
+            model,
+            opened: RefCell::default(),
+            columns: RefCell::default(),
+            compared_with: Cell::default(),
+        }
     }
 
     /// The estimates of a request; none if no table that the reader may see can give them.

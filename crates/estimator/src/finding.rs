@@ -3,10 +3,14 @@
 
 use std::collections::BTreeMap;
 
+use error::Result;
+use publication::dimension::Dimension;
 use serde::Serialize;
 
 use crate::estimate::{Answer, Estimate, State};
+use crate::estimator::Estimator;
 use crate::quantity::Quantity;
+use crate::request::{Against, Request, When};
 use crate::{Z95, float};
 
 /// The largest of some estimates.
@@ -81,6 +85,35 @@ pub fn peak(estimates: &[Estimate]) -> Option<Peak> {
         State::NotMeasured => false,
     };
     Some(Peak { top, contenders: (0..estimates.len()).filter(may_be_largest).collect() })
+}
+
+/// The busiest of the days of a request for one place, if it is clearly ahead of all others.
+///
+/// A crowd next door can make a day the highest, so it must also be a clear change against the second, which allows for that.
+///
+/// # Errors
+/// As [`Estimator::estimate`].
+pub fn busiest_day(estimator: &Estimator<'_>, request: &Request) -> Result<Option<Estimate>> {
+    let mut days = estimator
+        .estimate(&request.clone().by(Dimension::Day))?
+        .map(|answer| answer.estimates)
+        .unwrap_or_default();
+    if peak(&days).is_none_or(|peak| peak.contenders.len() > 1) {
+        return Ok(None);
+    }
+    days.sort_by(|first, second| {
+        second.value().unwrap_or_default().total_cmp(&first.value().unwrap_or_default())
+    });
+    let date = |estimate: &Estimate| Some(When::Days(vec![estimate.labels.last()?.parse().ok()?]));
+    let Some((top, second)) = days.first().and_then(date).zip(days.get(1).and_then(date)) else {
+        return Ok(None);
+    };
+    let compared =
+        estimator.estimate(&request.clone().during(top).against(Against::When(second)))?;
+    let change = compared
+        .as_ref()
+        .and_then(|answer| answer.estimates.first()?.comparison.as_ref()?.change());
+    Ok(change.is_some_and(|change| change.percent.low > 0.0).then(|| days.swap_remove(0)))
 }
 
 /// The rank of the estimate at a position among the published ones.

@@ -26,7 +26,7 @@ use std::sync::LazyLock;
 
 use error::{Code, Error, Result};
 use publication::dimension::Dimension;
-use publication::{Manifest, Ratio};
+use publication::{Density, Manifest, Ratio};
 use serde::Deserialize;
 
 pub use self::kind::{Kind, Traits};
@@ -129,6 +129,8 @@ pub struct Origin<'release> {
     pub keys: &'release [Dimension],
     /// `people`, or the name of a sum.
     pub column: &'release str,
+    /// How well phones were seen in the release that it is compared with, on whose basis it is then stated.
+    pub(crate) compared_with: Option<Density>,
 }
 
 impl<'release> Origin<'release> {
@@ -140,7 +142,7 @@ impl<'release> Origin<'release> {
         keys: &'release [Dimension],
         column: &'release str,
     ) -> Self {
-        Self { release, table, keys, column }
+        Self { release, table, keys, column, compared_with: None }
     }
 
     /// A source for each combination of a cell's labels in the chosen keys.
@@ -188,7 +190,7 @@ impl Model {
     pub fn estimate(&self, origin: &Origin<'_>, cell: &Cell) -> Option<Quantity> {
         let measured = cell.measured?;
         let quantity = match Traits::of(origin, cell) {
-            Some(traits) => self.fitted(&traits, measured, origin.noise(cell)),
+            Some(traits) => self.on_basis(origin, traits, measured, origin.noise(cell)),
             None => self.as_released(origin, cell, measured),
         };
         Some(with_error_of_weights(quantity, origin, cell))
@@ -242,6 +244,41 @@ impl Model {
             variance(traits.is_of_group, self.chosen.group / Z95),
         ];
         variances.map(f64::sqrt)
+    }
+
+    /// A fitted cell, restated on the basis of the release that it is compared with.
+    ///
+    /// Each release measures its share of unseen trips anew, with noise and on other days: the same people gave 0.40 and
+    /// 0.51. That would read as a rise of a fifth. The spells of a day are measured far better, and the odds of missing a
+    /// trip fall in step with them. So both sides take one release's odds, moved only by their spells.
+    fn on_basis(
+        &self,
+        origin: &Origin<'_>,
+        mut traits: Traits,
+        measured: Measured,
+        noise: Source,
+    ) -> Quantity {
+        let measured_density =
+            origin.release.inference.as_ref().and_then(publication::Inference::density);
+        let Some((basis, density)) = origin.compared_with.zip(measured_density) else {
+            return self.fitted(&traits, measured, noise);
+        };
+        let odds = basis.unseen / (1.0 - basis.unseen) * basis.spells / density.spells;
+        traits.unseen = odds / (1.0 + odds);
+        let quantity = self.fitted(&traits, measured, noise);
+        let reweighted = (1.0 - density.unseen) / (1.0 - traits.unseen);
+        match traits.kind {
+            // Their weights added just that share.
+            Kind::Trips | Kind::Kilometres => quantity.times(reweighted),
+            // Their weights moved with it, by an amount that is not published.
+            Kind::Stays | Kind::DailyVisitors | Kind::DifferentVisitors | Kind::Commuters => {
+                quantity.with_factor_error(
+                    Source::named("weights").of(&origin.release.id),
+                    reweighted.ln().abs(),
+                )
+            }
+            _ => quantity,
+        }
     }
 
     fn fitted(&self, traits: &Traits, measured: Measured, noise: Source) -> Quantity {

@@ -103,11 +103,19 @@ impl<'published> Estimator<'published> {
             .collect();
         let selection: Vec<_> =
             filters.iter().zip(&labels).map(|(filter, labels)| (filter.key, &labels[..])).collect();
-        let mut cells = layout.table.cells(layout.reading.column, &selection)?;
+        // A headcount's weights depend on how many working days its release had, and the people who were seen do not.
+        let compared_with = self.compared_with.get();
+        let is_headcount =
+            layout.release.properties().rows_are_people() && layout.reading.column == "rows";
+        let column =
+            if is_headcount && compared_with.is_some() { "people" } else { layout.reading.column };
+        let mut cells = layout.table.cells(column, &selection)?;
         // `any` is the whole of which the other rows are parts, and `other` is what small rows leave over.
         cells.retain(|cell| cell.labels.iter().all(|label| label != ANY && label != OTHER));
-        let origin =
-            Origin::new(layout.release, layout.table.name(), layout.keys(), layout.reading.column);
+        let origin = Origin {
+            compared_with,
+            ..Origin::new(layout.release, layout.table.name(), layout.keys(), column)
+        };
         let days = layout
             .release
             .days()

@@ -135,7 +135,11 @@ impl<'published> Estimator<'published> {
             return Ok(chosen);
         };
         let months = months(&releases, &request.when);
-        if let [month] = months[..] {
+        let dated = request.clone().by(Dimension::Day);
+        // A date keeps the figure that a breakdown by day gives it, even if its month has no other.
+        if let [month] = months[..]
+            && (days.len() > 1 || self.best(&dated, &readings, month)?.is_empty())
+        {
             // All measured days of a month are that month, whose own table gives the one number.
             chosen = self.best(request, &readings, month)?;
             if chosen.first().is_some_and(|layout| is_whole_month(layout.release, days)) {
@@ -143,7 +147,6 @@ impl<'published> Estimator<'published> {
             }
             chosen.clear();
         }
-        let dated = request.clone().by(Dimension::Day);
         for month in months {
             chosen.extend(self.best(&dated, &readings, month)?);
         }

@@ -235,7 +235,8 @@ impl Kind {
         let frequency = labels.of(Dimension::VisitFrequency);
         let is_regular = frequency == Some("5 days or more")
             || labels.of(Dimension::Dwell) == Some("8 h or more");
-        if resident || is_anywhere || has_home && labels.is_one_place_twice() == Some(true) {
+        let is_everybody = is_anywhere && labels.keys.iter().all(|key| key.partitions_people());
+        if resident || is_everybody || has_home && labels.is_one_place_twice() == Some(true) {
             Self::Present
         } else if worker || is_regular {
             Self::Anchors

@@ -6,7 +6,7 @@ use publication::{Weighted, WeightsRecord};
 
 use super::operator::{DISTRICTS, Operator, Release, days, is_weekend};
 use crate::measure::{DAILY_VISITORS, VISITORS, VISITS};
-use crate::{Against, Break, Change, Comparison, Request, finding};
+use crate::{Against, Break, Change, Comparison, Estimator, Request, finding};
 
 fn habit(day: Date) -> f64 {
     if is_weekend(day) { 8_000.0 } else { 20_000.0 }
@@ -85,6 +85,13 @@ fn a_crowd_is_a_finding_in_its_own_district_and_not_next_door() {
         finding::standout(&operator.all(&week.by(D::Day).against(Against::Before)))
     };
     let next_door = with_match(&[("LU3", 60_000.0), ("LU2", 16_000.0)]);
+    let busiest = |place: &str| {
+        let week = Request::new(&VISITS).only(D::PresentIn, [place]).during(days("2026-10-12", 7));
+        finding::busiest_day(&Estimator::new(&next_door).unwrap(), &week)
+            .unwrap()
+            .map(|day| day.labels.concat())
+    };
+    assert_eq!([busiest("LU3"), busiest("LU2")], [Some("2026-10-14".to_owned()), None]);
     assert_eq!([standout(&next_door, "LU3"), standout(&next_door, "LU2")], [Some(2), None]);
     assert_eq!(
         standout(&with_match(&[("LU2", 16_000.0)]), "LU2"),
@@ -122,6 +129,36 @@ fn a_new_census_or_method_is_a_break_and_no_change() {
         obstacle(|release| release.manifest.method = std::num::NonZeroU32::MIN),
         Some(Break::OtherMethod)
     );
+}
+
+/// The same people are seen as often in both months, and only the measured share of unseen trips differs.
+#[test]
+fn another_calibration_is_no_change_but_quieter_phones_are_allowed_for() {
+    let percent = |measure, spells, unseen| {
+        let mut releases = Vec::new();
+        for month in ["2026-09", "2026-10"] {
+            releases.push(Release::footfall(month, "1-14", |_, day| habit(day)));
+            releases.push(Release::new("visitors", month, "1-14").with(
+                &[(D::PresentIn, &DISTRICTS)],
+                &[],
+                |_| 50_000.0,
+            ));
+        }
+        for release in &mut releases[2..] {
+            let calibration =
+                release.manifest.inference.as_mut().unwrap().calibration.as_mut().unwrap();
+            calibration.density = Some(publication::Density { spells, unseen });
+        }
+        change(&Operator::of(releases), Request::new(measure), "LU1").percent.value
+    };
+    for measure in [&VISITS, &VISITORS, &crate::measure::PEOPLE] {
+        assert!(percent(measure, 6.0, 0.51).abs() < 0.1, "{}", measure.name);
+        assert!(
+            percent(measure, 4.0, 0.5) > 5.0,
+            "as many were seen by fewer events: {}",
+            measure.name
+        );
+    }
 }
 
 #[test]
