@@ -1,6 +1,6 @@
 //! A brief: a page that answers questions about a place, a website or flows.
 //!
-//! A page lists its [`Question`]s. The [`Shelf`] finds a table for each by its keys, and cuts a [`Panel`] from it. This
+//! A page lists its [`Question`]s. The [`Shelf`] asks the estimator for each, and makes a [`Panel`] of the answer. This
 //! file adds what all briefs have: each caveat once, the sources, and any panel as a file, at the page's address with `csv`.
 
 mod panel;
@@ -19,7 +19,7 @@ use serde_json::{Value, json};
 
 pub use self::panel::{Form, Label, Panel, Series, hidden};
 pub use self::shelf::{Anchor, Cut, Question, Shelf, Subject, origin};
-pub use self::trend::{are_comparable, obstacle};
+pub use self::trend::Change;
 use crate::page::{Answer, CSV, Page, Refusal, attachment};
 use crate::pages::shown;
 use crate::source;
@@ -48,7 +48,7 @@ pub async fn answer(
     make: fn(&Shelf<'_>) -> Result<Option<Brief>>,
 ) -> Answer<Response> {
     let made = source::reading(visit, move |visit, source| {
-        let shelf = Shelf::new(visit, source);
+        let shelf = Shelf::new(visit, source)?;
         let Some(brief) = make(&shelf)? else { return Ok(None) };
         if ["workbook", "slides"].iter().any(|it| !visit.field(it).is_empty()) {
             return brief.document(&shelf).map(Some);
@@ -90,7 +90,7 @@ impl Brief {
     fn releases<'all>(&self, source: &'all source::Source) -> Vec<&'all Manifest> {
         let mut releases: Vec<&Manifest> = Vec::new();
         for origin in self.all().flat_map(Panel::origins) {
-            let mut all = source.products.iter().flat_map(|it| &it.manifests);
+            let mut all = source.readable.products.iter().flat_map(|it| &it.manifests);
             let is_new = releases.iter().all(|it| it.id != origin.id);
             releases.extend(all.find(|it| it.id == origin.id).filter(|_| is_new));
         }
@@ -133,7 +133,8 @@ impl Brief {
                 && shelf.month.as_ref().is_none_or(|own| it.period <= *own)
         });
         let used = |product: &str| releases.iter().any(|it| it.product == product);
-        let products = source.products.iter().filter(|it| releases.is_empty() || used(it.product));
+        let products =
+            source.readable.products.iter().filter(|it| releases.is_empty() || used(it.product));
         let months: BTreeSet<&str> =
             products.flat_map(|it| &it.manifests).map(|it| it.period.as_str()).collect();
         let sources = releases

@@ -1,21 +1,22 @@
-//! Cuts through a released table: one measure along one key, where the other keys have given values.
+//! A number as pages print it: an estimate, or a measurement from a cut through a released table.
 //!
-//! Pages know no product's layout: a table with a place and an hour gets a map with time, whatever it is called.
+//! A cut has one column along one key, where the other keys have given values. Only the pages of releases show them.
 //! The rows are those that the gate gives to the caller; this module only selects among them.
 
-mod arithmetic;
 mod rounding;
 
 use arrow::array::{Array, ArrayRef, AsArray, Float64Array, RecordBatch};
 use arrow::compute::cast;
 use arrow::datatypes::{DataType, Float64Type};
 use error::{Code, Error, Result};
+pub use estimator::PoolMembers;
+use estimator::measure::Unit;
+use estimator::{Estimate, State};
 use publication::dimension::Dimension;
 use publication::{ALL, HIDDEN, MISSING, Measure, OUTAGE, PLACE_ERROR, RANGE_ENDS};
 use query::Table;
 use serde::Serialize;
 
-pub use self::arithmetic::Partition;
 pub use self::rounding::Precision;
 
 /// The measure that every table has.
@@ -51,6 +52,38 @@ pub struct Cell {
 }
 
 impl Cell {
+    /// An estimate, with its first label as its code.
+    pub fn of(estimate: &Estimate) -> Self {
+        let status = match estimate.state {
+            State::Published if estimate.is_near_threshold => "near_threshold",
+            State::Published => "A",
+            State::NotMeasured => MISSING,
+            _ => HIDDEN,
+        };
+        let (figure, interval) = (estimate.figure(), estimate.interval());
+        Self {
+            code: estimate.labels.first().map_or(ALL, String::as_str).to_owned(),
+            value: figure.map(|figure| figure.value),
+            lo: interval.map_or(0.0, |interval| interval.low),
+            hi: interval.and_then(|interval| interval.high).unwrap_or_default(),
+            range: figure.filter(|_| figure != interval).map(|figure| (figure.low, figure.high)),
+            decimals: u8::from(estimate.unit == Unit::Percent),
+            status: status.to_owned(),
+            place_error: estimate.place_error,
+            outage: estimate.outage,
+            ..Self::default()
+        }
+    }
+
+    /// Puts an index beside a share, if it has two ends.
+    pub fn add_index(&mut self, index: Option<&Estimate>) {
+        if let Some((figure, high)) =
+            index.and_then(Estimate::figure).and_then(|figure| Some((figure, figure.high?)))
+        {
+            (self.index, self.index_ends) = (Some(figure.value), (figure.low, high));
+        }
+    }
+
     /// Its range, or else its interval; a lower bound has no upper end.
     pub fn ends(&self) -> (f64, Option<f64>) {
         self.range.unwrap_or((self.lo, Some(self.hi)))
@@ -67,9 +100,6 @@ impl Cell {
         }
     }
 }
-
-/// The codes in each pool of one place, by its name.
-pub type PoolMembers = std::collections::BTreeMap<String, Vec<String>>;
 
 /// Values of keys; a table ignores the keys that it does not have.
 pub type Fixed<'text> = [(Dimension, &'text str)];
@@ -111,39 +141,12 @@ pub fn cut(
     (by, measure): (Option<Dimension>, &str),
     wanted: &query::Wanted<'_>,
 ) -> Result<Vec<Cell>> {
-    let (rows, cell) = read(table, [by, None], measure, wanted)?;
-    Ok((0..rows.num_rows()).map(cell).collect())
-}
-
-/// The published cells of a table of pairs, each with the code of the first key, and that of the second beside it.
-///
-/// # Errors
-/// As [`usual`].
-pub fn pairs(
-    table: &Table,
-    (from, to): (Dimension, Dimension),
-    measure: &str,
-    wanted: &query::Wanted<'_>,
-) -> Result<Vec<(Cell, String)>> {
-    let (rows, cell) = read(table, [Some(from), Some(to)], measure, wanted)?;
-    let (values, ends) = (numbers(&rows, measure)?, column(&rows, to.name(), &DataType::Utf8)?);
-    let published = (0..rows.num_rows()).filter(|it| values.is_valid(*it));
-    Ok(published.map(|it| (cell(it), ends.as_string::<i32>().value(it).to_owned())).collect())
-}
-
-/// The wanted rows with some keys, and what makes the cell of a row along the first.
-fn read(
-    table: &Table,
-    keys: [Option<Dimension>; 2],
-    measure: &str,
-    wanted: &query::Wanted<'_>,
-) -> Result<(RecordBatch, impl Fn(usize) -> Cell + use<>)> {
-    let [by, other] = keys.map(|it| it.map_or("", Dimension::name));
+    let by = by.map_or("", Dimension::name);
     let (lo, hi) = (format!("{measure}_lo"), format!("{measure}_hi"));
     let indices =
         ["index", "index_lo", "index_hi"].map(|it| if measure == "composition" { it } else { "" });
     let [least, most] = RANGE_ENDS.map(|end| format!("{measure}{end}"));
-    let columns = [by, other, measure, &lo, &hi, &least, &most, STATUS, PLACE_ERROR, OUTAGE];
+    let columns = [by, measure, &lo, &hi, &least, &most, STATUS, PLACE_ERROR, OUTAGE];
     let rows = table.rows(wanted, &[&columns[..], &indices].concat())?;
     let [index, index_lo, index_hi] = indices.map(|it| numbers(&rows, it));
     let (index, index_ends) = (index?, (index_lo?, index_hi?));
@@ -153,7 +156,7 @@ fn read(
         (column(&rows, by, &DataType::Utf8)?, column(&rows, STATUS, &DataType::Utf8)?);
     let (value, lo, hi) = (numbers(&rows, measure)?, numbers(&rows, &lo)?, numbers(&rows, &hi)?);
     let (errors, scale) = (numbers(&rows, PLACE_ERROR)?, scale(measure));
-    let cell = move |row: usize| {
+    let cell = |row: usize| {
         let number = |of: &Float64Array| of.is_valid(row).then(|| of.value(row));
         let text =
             |of: &ArrayRef| of.is_valid(row).then(|| of.as_string::<i32>().value(row).to_owned());
@@ -174,7 +177,7 @@ fn read(
             index_ends: number(&index_ends.0).zip(number(&index_ends.1)).unwrap_or_default(),
         }
     };
-    Ok((rows, cell))
+    Ok((0..rows.num_rows()).map(cell).collect())
 }
 
 /// All published numbers of a measure in the wanted rows.

@@ -9,7 +9,6 @@ mod archive;
 mod assets;
 mod brief;
 mod cells;
-mod change;
 mod door;
 mod find;
 mod frame;

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use access::Act;
 use engine::run::{Notice, Partner};
 use error::Result;
-use query::Current;
+use query::Readable;
 
 use crate::page::Answer;
 use crate::twin;
@@ -14,7 +14,7 @@ use crate::visit::Visit;
 /// What a reader may see.
 pub struct Source {
     /// `zone_visitors` can be there twice: with the zones of everybody, and with the partner's own.
-    pub products: Vec<Current>,
+    pub readable: Readable,
     pub partner: Partner,
     /// Corrections and withdrawals.
     pub notices: Vec<Notice>,
@@ -36,18 +36,17 @@ pub async fn reading<T: Send + 'static>(
         && let Some((products, partner)) =
             service.acting(reads, move |run| twin::on_trial(&own, run)).await?
     {
-        let source = Source { products, partner, notices: Vec::new(), is_recorded: false };
         let visit = Arc::clone(visit);
-        return Ok(service.acting(reads, move |_| work(&visit, &source)).await?);
+        let done = service.acting(reads, move |run| {
+            let readable = Readable::new(products, run, &partner)?;
+            work(&visit, &Source { readable, partner, notices: Vec::new(), is_recorded: false })
+        });
+        return Ok(done.await?);
     }
     let visit = Arc::clone(visit);
     let done = service.reading(&reader, move |session, partner| {
-        let (mut products, notices) = (session.current(None)?, service.run().notices(partner)?);
-        // A partner without public zones has its own among the products already.
-        let is_new = |own: &Current| products.iter().all(|it| it.manifests != own.manifests);
-        let own = session.own_zones()?.filter(is_new);
-        products.extend(own);
-        work(&visit, &Source { products, partner: partner.clone(), notices, is_recorded: true })
+        let (readable, notices) = (session.published()?, service.run().notices(partner)?);
+        work(&visit, &Source { readable, partner: partner.clone(), notices, is_recorded: true })
     });
     Ok(done.await?)
 }

@@ -3,6 +3,7 @@
 use std::cmp::Ordering;
 
 use error::{Code, Error, Result};
+use estimator::Estimate;
 use publication::HIDDEN;
 use reference::for_sheet;
 use serde::Serialize;
@@ -65,6 +66,16 @@ pub struct Series {
     pub origins: Vec<Origin>,
     /// One for each row of the panel.
     pub cells: Vec<Cell>,
+    /// What its cells were made from, in the order of the code list, for findings; none of a long list.
+    #[serde(skip)]
+    pub estimates: Vec<Estimate>,
+    /// Its busiest hours, if they stand out.
+    pub peak: Value,
+}
+
+impl Series {
+    /// Findings are about days, hours and bands, of which there are never more.
+    pub const ESTIMATES_MAX: usize = 31;
 }
 
 #[derive(Clone, Debug, Default, Serialize)]

@@ -1,18 +1,19 @@
-//! Finds the table that answers a question by its keys, so that a page works with whichever tables a policy has.
+//! Turns the questions of a page into requests to the estimator, and its answers into panels.
+//!
+//! A question names several measures and keys, so that a page works with whichever tables a policy has.
 
-use std::cell::RefCell;
 use std::cmp::Reverse;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use error::Result;
+use estimator::measure::{COMMUTERS, PEOPLE, REACH, VISITORS};
+use estimator::{Answer, Estimate, Estimator, Layout, Measure, Published, Request, When};
 use publication::dimension::{Dimension, dayparts};
-
-use publication::{ANY, MISSING, Manifest, OTHER, Period};
-use query::{Current, Table};
+use publication::{MISSING, Manifest, Period};
 use reference::Level;
 
 use super::panel::{Form, Label, Origin, Panel, Series};
-use crate::cells::{self, Cell, PoolMembers, wanted};
+use crate::cells::Cell;
 use crate::pages::shown;
 use crate::source::Source;
 use crate::time::Time;
@@ -23,12 +24,12 @@ use crate::visit::{Visit, address};
 pub struct Question<'list> {
     pub id: &'static str,
     pub form: Form,
-    /// Where to look. The newest month wins, and in it the first of them.
-    pub products: &'list [&'static str],
+    /// The newest month wins, and in it the first of them that is published.
+    pub measures: &'list [&'static Measure],
+    /// Whether its rows are shown as shares with their indexes, wherever those are known.
+    pub prefers_shares: bool,
     /// The keys of which any gives its rows, the best first; none for a single number.
     pub by: &'list [Dimension],
-    /// The first that the table publishes is shown.
-    pub measures: &'list [&'static str],
     /// A key that the table must have.
     pub needs: Option<Dimension>,
     /// Keys that it may have, and that take their values from the request.
@@ -44,9 +45,9 @@ impl Question<'_> {
     pub const PEOPLE: Self = Self {
         id: "",
         form: Form::Figure,
-        products: &[],
+        measures: &[&PEOPLE],
+        prefers_shares: false,
         by: &[],
-        measures: &["people"],
         needs: None,
         at: &[],
         split: None,
@@ -74,224 +75,285 @@ pub struct Anchor {
     pub is_wider: bool,
 }
 
-/// The cells of a table that answer a question about one subject.
+/// The estimates that answer a question about one subject.
 #[derive(Clone)]
 pub struct Cut<'page> {
+    /// What was asked, with the month that answered.
+    pub request: Request,
     pub release: &'page Manifest,
-    pub table: Table,
     pub by: Option<Dimension>,
+    /// The word for its numbers in texts and files.
     pub measure: &'static str,
+    /// The section of the texts that has that word.
+    pub words: &'static str,
     pub anchor: Option<&'page Anchor>,
     /// The values of the keys besides the anchor and `by`.
     pub at: Vec<(Dimension, String)>,
-    pub cells: Vec<Cell>,
+    pub estimates: Vec<Estimate>,
 }
 
-/// The tables of a source for one request; each release is opened once.
+/// The estimator over a source, for one request.
 pub struct Shelf<'page> {
     pub visit: &'page Visit,
     pub source: &'page Source,
+    pub estimator: Estimator<'page>,
     /// The month that the request names.
     pub month: Option<String>,
     pub time: Time,
-    opened: RefCell<BTreeMap<String, Vec<Table>>>,
 }
 
-impl Cut<'_> {
-    /// Its values of the keys besides the anchor and `by`.
-    pub fn fixed(&self) -> Vec<(Dimension, &str)> {
-        self.at.iter().map(|it| (it.0, it.1.as_str())).collect()
+impl<'page> Cut<'page> {
+    pub fn of(request: Request, answer: Answer<'page>) -> Self {
+        let release = answer.releases[0];
+        let (measure, words) = match request.measure {
+            measure if *measure == REACH => ("reach", "measure"),
+            measure if *measure == VISITORS => ("rows", "non_residents"),
+            measure if *measure == COMMUTERS => ("rows", "commuters"),
+            _ => (answer.column, shown::words(&release.product)),
+        };
+        let by = answer.by.first().copied();
+        Self {
+            request,
+            release,
+            by,
+            measure,
+            words,
+            anchor: None,
+            at: Vec::new(),
+            estimates: answer.estimates,
+        }
     }
 
-    /// The same cells of another table with these keys.
-    pub fn read(&self, table: &Table) -> Result<Vec<Cell>> {
-        let anchor = self.anchor.map(|it| (it.key, it.code.as_str()));
-        let fixed: Vec<_> = anchor.into_iter().chain(self.fixed()).collect();
-        cells::cut(table, (self.by, self.measure), &wanted(&fixed))
+    pub fn cells(&self) -> Vec<Cell> {
+        self.estimates.iter().map(Cell::of).collect()
+    }
+
+    pub fn has_figure(&self) -> bool {
+        self.estimates.iter().any(|estimate| estimate.value().is_some())
     }
 }
 
 impl<'page> Shelf<'page> {
-    pub fn new(visit: &'page Visit, source: &'page Source) -> Self {
+    pub fn new(visit: &'page Visit, source: &'page Source) -> Result<Self> {
         let month = visit.field("month").parse::<Period>().ok().map(|it| it.to_string());
-        Self { visit, source, month, time: Time::of(visit), opened: RefCell::default() }
+        Ok(Self {
+            visit,
+            source,
+            estimator: Estimator::new(&source.readable)?,
+            month,
+            time: Time::of(visit),
+        })
     }
 
-    /// The newest releases of a product up to the month of the request.
-    pub fn newest(&self, product: &str) -> Vec<&'page Manifest> {
-        let own = self.source.products.iter().filter(|it| it.product == product);
-        let is_due = |it: &&Manifest| self.month.as_ref().is_none_or(|own| it.period <= *own);
-        own.filter_map(|it| it.manifests.iter().rfind(is_due)).collect()
+    /// The months up to that of the request.
+    pub fn when(&self) -> When {
+        self.month.as_ref().and_then(|month| month.parse().ok()).map_or(When::Newest, When::UpTo)
     }
 
-    /// A release and those before it, the newest first.
-    pub fn history(&self, release: &Manifest) -> Vec<&'page Manifest> {
-        let all = self.holder(release).into_iter().flat_map(|it| &it.manifests);
-        all.rev().filter(|it| it.period <= release.period).collect()
-    }
-
-    fn holder(&self, release: &Manifest) -> Option<&'page Current> {
-        let is_it = |it: &Manifest| it.id == release.id && it.product == release.product;
-        self.source.products.iter().find(|it| it.manifests.iter().any(is_it))
-    }
-
-    /// The tables of a release, without those of remainders.
-    pub fn tables(&self, release: &Manifest) -> Result<Vec<Table>> {
-        if let Some(tables) = self.opened.borrow().get(&release.id) {
-            return Ok(tables.clone());
-        }
-        let product = self.holder(release);
-        let mut tables = product.map_or(Ok(Vec::new()), |it| shown::tables(it, release))?;
-        tables.retain(|it| !shown::is_remainder(it));
-        self.opened.borrow_mut().insert(release.id.clone(), tables.clone());
-        Ok(tables)
-    }
-
-    /// The pools of a place in the table of a cut; none if it has none.
-    pub fn pools(&self, cut: &Cut<'_>, place: &str) -> Result<PoolMembers> {
-        let all = self
-            .holder(cut.release)
-            .map(|it| it.pools(&cut.release.period))
-            .transpose()?
-            .unwrap_or_default();
-        let members = all
-            .tables
-            .get(&cut.table.name)
-            .and_then(|pools| Some(pools.members(*pools.positions().get(place)?)));
-        let owned = members
+    /// The newest release of a product up to the month of the request.
+    pub fn newest(&self, product: &str) -> Option<&'page Manifest> {
+        let is_due =
+            |release: &&Manifest| self.month.as_ref().is_none_or(|month| release.period <= *month);
+        self.source
+            .readable
+            .releases(product)
             .into_iter()
-            .flatten()
-            .map(|(pool, codes)| (pool, codes.into_iter().map(str::to_owned).collect()));
-        Ok(owned.collect())
+            .filter(is_due)
+            .max_by_key(|release| &release.period)
     }
 
-    /// Whether the table of a cut counts both directions of a pair together.
-    pub fn is_two_way(&self, cut: &Cut<'_>) -> Result<bool> {
-        let all = self.holder(cut.release).map(|it| it.pools(&cut.release.period)).transpose()?;
-        Ok(all.is_some_and(|all| all.tables.get(&cut.table.name).is_some_and(|it| it.both_ways)))
+    /// The cut of a request, if any table answers it.
+    pub fn run(&self, request: Request) -> Result<Option<Cut<'page>>> {
+        Ok(self.estimator.estimate(&request)?.map(|answer| Cut::of(request, answer)))
     }
 
-    /// The best cells about a subject: of its first anchor and key with a published number, or else the first with any row.
-    pub fn cut<'own>(
-        &'own self,
+    /// The single estimate of a request.
+    pub fn figure(&self, request: &Request) -> Result<Option<Estimate>> {
+        Ok(self.estimator.estimate(request)?.and_then(|mut answer| answer.estimates.pop()))
+    }
+
+    /// The best estimates about a subject: of its first anchor and key with a published number, or else the first with any row.
+    pub fn cut<'cut>(
+        &'cut self,
         question: &Question<'_>,
-        subject: &'own Subject,
-    ) -> Result<Option<Cut<'own>>> {
-        let own = subject.anchors.iter().filter(|it| question.may_widen || !it.is_wider);
-        let anchors = own.map(Some).chain(subject.anchors.is_empty().then_some(None));
+        subject: &'cut Subject,
+    ) -> Result<Option<Cut<'cut>>> {
+        let allowed = subject.anchors.iter().filter(|it| question.may_widen || !it.is_wider);
+        let anchors = allowed.map(Some).chain(subject.anchors.is_empty().then_some(None));
         let keys = question.by.iter().copied().map(Some);
         let keys = keys.chain(question.by.is_empty().then_some(None));
+        let mut offered: Vec<(&'static Measure, Layout<'_>)> = Vec::new();
+        for measure in question.measures {
+            let layouts =
+                self.estimator.layouts(measure, &self.when(), estimator::Basis::Adults)?;
+            offered.extend(layouts.into_iter().map(|layout| (*measure, layout)));
+        }
+        offered.sort_by_key(|(_, layout)| Reverse(&layout.release.period));
         let mut hidden = None;
         for (anchor, by) in anchors.flat_map(|anchor| keys.clone().map(move |by| (anchor, by))) {
-            match self.first(question, anchor, by)? {
-                Some(cut) if cut.cells.iter().any(|it| it.value.is_some()) => return Ok(Some(cut)),
+            match self.first(question, &offered, anchor, by)? {
+                Some(cut) if cut.has_figure() => return Ok(Some(cut)),
                 cut => hidden = hidden.or(cut),
             }
         }
         Ok(hidden)
     }
 
-    /// The cells of the first table with these keys that has any row about the anchor.
-    fn first<'own>(
-        &'own self,
+    /// The estimates of the first offer with these keys that has any row about the anchor.
+    fn first<'cut>(
+        &'cut self,
         question: &Question<'_>,
-        anchor: Option<&'own Anchor>,
+        offered: &[(&'static Measure, Layout<'_>)],
+        anchor: Option<&'cut Anchor>,
         by: Option<Dimension>,
-    ) -> Result<Option<Cut<'own>>> {
-        let own: Vec<Dimension> = anchor.map(|it| it.key).into_iter().chain(by).collect();
-        if matches!(own[..], [one, other] if one == other) {
+    ) -> Result<Option<Cut<'cut>>> {
+        let named: Vec<Dimension> = anchor.map(|it| it.key).into_iter().chain(by).collect();
+        if matches!(named[..], [first, second] if first == second) {
             return Ok(None);
         }
-        let newest = question.products.iter().flat_map(|it| self.newest(it));
-        let mut releases: Vec<&Manifest> = newest.collect();
-        releases.sort_by_key(|it| Reverse(&it.period));
-        for release in releases {
-            for table in self.tables(release)? {
-                let others = || table.keys.iter().filter(|it| !own.contains(it));
-                if !own.iter().chain(&question.needs).all(|it| table.keys.contains(it))
-                    || !others().all(|it| question.at.contains(it))
-                {
-                    continue;
-                }
-                let Some(measure) = measure(&table, question.measures)? else { continue };
-                let at = others()
-                    .map(|it| Ok((*it, self.value(&table, *it)?)))
-                    .collect::<Result<_>>()?;
-                let mut cut = Cut { release, table, by, measure, anchor, at, cells: Vec::new() };
-                cut.cells = cut.read(&cut.table)?;
-                if !cut.cells.is_empty() {
-                    return Ok(Some(cut));
-                }
+        for (measure, layout) in offered {
+            let others = || layout.keys().iter().filter(|key| !named.contains(key));
+            if !named.iter().chain(&question.needs).all(|key| layout.keys().contains(key))
+                || !others().all(|key| question.at.contains(key))
+            {
+                continue;
+            }
+            let at: Vec<(Dimension, String)> =
+                others().map(|key| Ok((*key, self.value(layout, *key)?))).collect::<Result<_>>()?;
+            let fixed = anchor
+                .map(|it| (it.key, &it.code))
+                .into_iter()
+                .chain(at.iter().map(|(key, code)| (*key, code)));
+            let request = Request::new(measure).during(When::Month(layout.release.period.parse()?));
+            let request = by.into_iter().fold(
+                fixed.fold(request, |request, (key, code)| request.only(key, [code])),
+                Request::by,
+            );
+            if let Some(cut) = self.run(request)?.filter(|cut| !cut.estimates.is_empty()) {
+                return Ok(Some(Cut { anchor, at, ..cut }));
             }
         }
         Ok(None)
     }
 
     /// The value of a key that is not a question's own: the time of the request, or else the visitors.
-    fn value(&self, table: &Table, key: Dimension) -> Result<String> {
-        let parts = if key == Dimension::Daypart { table.values(key)? } else { Vec::new() };
+    fn value(&self, layout: &Layout<'_>, key: Dimension) -> Result<String> {
+        let parts = if key == Dimension::Daypart { layout.labels(key)? } else { Vec::new() };
         Ok(self.time.value(key, &parts).unwrap_or_else(|| "visitor".to_owned()))
     }
 
     /// The cuts of those subjects that have one, each with its position. All have the same key and measure.
-    pub fn cuts<'own>(
-        &'own self,
+    pub fn cuts<'cut>(
+        &'cut self,
         question: &Question<'_>,
-        subjects: &'own [Subject],
-    ) -> Result<Vec<(usize, Cut<'own>)>> {
+        subjects: &'cut [Subject],
+    ) -> Result<Vec<(usize, Cut<'cut>)>> {
         let mut cuts: Vec<(usize, Cut<'_>)> = Vec::new();
-        for (at, subject) in subjects.iter().enumerate() {
-            let cut = if let Some((_, first)) = cuts.first() {
-                let alike =
-                    Question { by: first.by.as_slice(), measures: &[first.measure], ..*question };
-                let words = |it: &Cut<'_>| shown::words(&it.release.product);
-                self.cut(&alike, subject)?.filter(|it| words(it) == words(first))
-            } else {
-                self.cut(question, subject)?
+        for (position, subject) in subjects.iter().enumerate() {
+            let cut = match cuts.first() {
+                Some((_, first)) => self.cut(
+                    &Question {
+                        by: first.by.as_slice(),
+                        measures: &[first.request.measure],
+                        ..*question
+                    },
+                    subject,
+                )?,
+                None => self.cut(question, subject)?,
             };
-            cuts.extend(cut.map(|it| (at, it)));
+            cuts.extend(cut.map(|cut| (position, cut)));
         }
         Ok(cuts)
     }
 
     /// The answer to a question; `None` if no table that the reader may see has it.
     pub fn ask(&self, question: &Question<'_>, subjects: &[Subject]) -> Result<Option<Panel>> {
-        let cuts = self.cuts(question, subjects)?;
+        let mut cuts = self.cuts(question, subjects)?;
+        // Two subjects may lie in the same larger one.
+        let mut wider = BTreeSet::new();
+        cuts.retain(|(_, cut)| {
+            cut.anchor.filter(|it| it.is_wider).is_none_or(|anchor| wider.insert(&anchor.code))
+        });
         let Some((_, first)) = cuts.first() else { return Ok(None) };
         let mut panel = self.panel((question.id, question.form), first);
-        let split =
-            question.split.filter(|it| subjects.len() == 1 && first.table.keys.contains(it));
-        if let Some(key) = split {
-            for code in first.table.values(key)? {
-                let mut part = first.clone();
-                part.at.retain(|it| it.0 != key);
-                let series = self.series(0, &part);
-                part.at.push((key, code.clone()));
-                let (cells, part) = (part.read(&part.table)?, Some(self.label(key, &code)));
-                if cells.iter().any(|it| it.status != MISSING) {
-                    self.add(&mut panel, first.by, Series { part, cells, ..series });
-                }
-            }
-        } else {
-            // Two subjects may lie in the same larger one.
-            let same = |it: &Cut<'_>| it.anchor.filter(|it| it.is_wider).map(|it| it.code.clone());
-            let mut wider = BTreeSet::new();
-            for (subject, cut) in
-                cuts.iter().filter(|(_, cut)| same(cut).is_none_or(|code| wider.insert(code)))
-            {
-                self.add(&mut panel, cut.by, self.series(*subject, cut));
-            }
+        let split = question
+            .split
+            .filter(|key| subjects.len() == 1 && first.at.iter().any(|(fixed, _)| fixed == key));
+        let mut all: Vec<Series> = match split {
+            Some(key) => self.split(first, key)?,
+            None => cuts.iter().map(|(subject, cut)| self.series(*subject, cut)).collect(),
+        };
+        if question.prefers_shares
+            && let Some(shares) = cuts
+                .iter()
+                .map(|(subject, cut)| self.shares(*subject, cut))
+                .collect::<Result<Option<_>>>()?
+        {
+            (all, panel.measure) = (
+                shares,
+                if panel.words == "non_residents" { "visitor_share" } else { "composition" },
+            );
+        }
+        for series in all {
+            self.add(&mut panel, first.by, series);
         }
         if question.form != Form::Figure {
-            panel.retain(|it| it.status != MISSING && it.code != ANY);
+            panel.retain(|it| it.status != MISSING);
         }
         if question.form == Form::Ranked {
-            panel.retain(|it| it.value.is_some() && it.code != OTHER);
+            panel.retain(|it| it.value.is_some());
         }
         if matches!(question.form, Form::Ranked | Form::Map) {
             panel.rank();
         }
         Ok(Some(panel))
+    }
+
+    /// A series for each measured value of a key that a cut has fixed.
+    fn split(&self, cut: &Cut<'_>, key: Dimension) -> Result<Vec<Series>> {
+        let Some(whole) = self.run(cut.request.without(|other| other == key).by(key))? else {
+            return Ok(Vec::new());
+        };
+        let mut codes: Vec<&String> = Vec::new();
+        for code in whole.estimates.iter().filter_map(|estimate| estimate.labels.last()) {
+            codes.extend((!codes.contains(&code)).then_some(code));
+        }
+        let mut part = cut.clone();
+        part.at.retain(|(fixed, _)| *fixed != key);
+        let series = codes.into_iter().map(|code| {
+            part.estimates = whole
+                .estimates
+                .iter()
+                .filter(|estimate| estimate.labels.last() == Some(code))
+                .cloned()
+                .collect();
+            Series { part: Some(self.label(key, code)), ..self.series(0, &part) }
+        });
+        Ok(series.filter(|series| series.cells.iter().any(|cell| cell.status != MISSING)).collect())
+    }
+
+    /// A cut as shares with their indexes; `None` if a published count would lose its number.
+    fn shares(&self, subject: usize, cut: &Cut<'_>) -> Result<Option<Series>> {
+        let in_form = |form| {
+            let request = cut.request.clone().in_form(form);
+            if request.check().is_ok() { self.estimator.estimate(&request) } else { Ok(None) }
+        };
+        let Some(shares) = in_form(estimator::Form::Share)? else { return Ok(None) };
+        let published =
+            |estimates: &[Estimate]| estimates.iter().filter_map(Estimate::value).count();
+        if published(&shares.estimates) < published(&cut.estimates) {
+            return Ok(None);
+        }
+        let mut series = self.series(subject, &Cut { estimates: shares.estimates, ..cut.clone() });
+        // A home's index would only say that it is near.
+        let has_index = cut.by.is_some_and(|key| !key.is_home())
+            || cut.anchor.is_some_and(|anchor| anchor.key.level().is_none());
+        if let Some(indexes) = if has_index { in_form(estimator::Form::Index)? } else { None } {
+            for cell in series.cells.iter_mut().filter(|cell| cell.value.is_some()) {
+                cell.add_index(indexes.find(&[&cell.code]));
+            }
+        }
+        Ok(Some(series))
     }
 
     /// An empty panel for cuts like this one.
@@ -303,7 +365,7 @@ impl<'page> Shelf<'page> {
             by: cut.by.map_or("", Dimension::name),
             level: level.map(|it| self.visit.portal.gazetteer.level(it)).into(),
             measure: cut.measure,
-            words: shown::words(&cut.release.product),
+            words: cut.words,
             ..Panel::default()
         }
     }
@@ -314,17 +376,17 @@ impl<'page> Shelf<'page> {
     }
 
     pub fn series(&self, subject: usize, cut: &Cut<'_>) -> Series {
+        let is_instant = shown::is_instant(&cut.release.product);
         // The present population of a part of the day is that of the hour in its middle.
-        let told = |(key, code): (Dimension, &str)| {
-            let middle = dayparts::middle(code).filter(|_| key == Dimension::Daypart);
-            match middle.filter(|_| shown::is_instant(&cut.release.product)) {
-                Some(hour) => self.label(Dimension::Hour, &hour.to_string()),
-                None => self.label(key, code),
+        let label = |(key, code): &(Dimension, String)| match dayparts::middle(code) {
+            Some(hour) if is_instant && *key == Dimension::Daypart => {
+                self.label(Dimension::Hour, &hour.to_string())
             }
+            _ => self.label(*key, code),
         };
-        let mut at: Vec<Label> = cut.fixed().into_iter().map(told).collect();
-        let is_timed = |key: &Dimension| [Dimension::Hour, Dimension::Daypart].contains(key);
-        if shown::is_instant(&cut.release.product) && !cut.table.keys.iter().any(is_timed) {
+        let mut at: Vec<Label> = cut.at.iter().map(label).collect();
+        let mut keys = cut.at.iter().map(|(key, _)| *key).chain(cut.by);
+        if is_instant && !keys.any(|key| [Dimension::Hour, Dimension::Daypart].contains(&key)) {
             // And that of a whole day is counted at 13:00.
             at.push(self.label(Dimension::Hour, "13"));
         }
@@ -332,10 +394,15 @@ impl<'page> Shelf<'page> {
             subject,
             about: cut.anchor.map(|it| self.label(it.key, &it.code)),
             is_wider: cut.anchor.is_some_and(|it| it.is_wider),
-            part: None,
             at,
-            origins: vec![origin(cut.release, cut.measure)],
-            cells: cut.cells.clone(),
+            origins: vec![origin(cut.release)],
+            cells: cut.cells(),
+            estimates: if cut.estimates.len() <= Series::ESTIMATES_MAX {
+                cut.estimates.clone()
+            } else {
+                Vec::new()
+            },
+            ..Series::default()
         }
     }
 
@@ -360,18 +427,8 @@ impl<'page> Shelf<'page> {
     }
 }
 
-pub fn origin(release: &Manifest, measure: &str) -> Origin {
+pub fn origin(release: &Manifest) -> Origin {
     let Manifest { id, product, period, .. } = release;
-    let whom = shown::whom(release, measure);
+    let whom = shown::whom(release, "people");
     Origin { id: id.clone(), product: product.clone(), month: period.clone(), whom }
-}
-
-/// The first of some measures that a table publishes; every table has people.
-fn measure(table: &Table, measures: &[&'static str]) -> Result<Option<&'static str>> {
-    for &it in measures {
-        if it == "people" || table.has(it)? {
-            return Ok(Some(it));
-        }
-    }
-    Ok(None)
 }

@@ -117,7 +117,7 @@ async fn answer(visit: Arc<Visit>, zoning: Option<Zoning>) -> Answer<Response> {
             }
         };
         let page = match zone {
-            Some(zone) => preview_page(&Shelf::new(visit, source), &zone, values)?,
+            Some(zone) => preview_page(&Shelf::new(visit, source)?, &zone, values)?,
             None => Page::new("area.html", values),
         };
         Ok(page.into_response())

@@ -18,7 +18,8 @@ use std::sync::Arc;
 
 use axum::http::Method;
 use axum::response::{IntoResponse, Redirect, Response};
-use publication::Ratio;
+use estimator::Estimate;
+use estimator::measure::Unit;
 use serde::Serialize;
 use serde_json::{Value, json};
 
@@ -47,9 +48,17 @@ pub struct Row {
     visits: Option<Cell>,
     /// How its people differ from the month before.
     pub change: Value,
+    /// What its reach was made from, for an index.
+    #[serde(skip)]
+    estimated_reach: Option<Estimate>,
 }
 
 impl Row {
+    fn with_reach(self, reach: Option<Estimate>) -> Self {
+        let reach = reach.filter(|reach| reach.value().is_some());
+        Self { reach: reach.as_ref().map(Cell::of), estimated_reach: reach, ..self }
+    }
+
     fn of(visit: &Visit, code: &str) -> Self {
         let list = &visit.portal.service.run().policy.sites;
         let site = list.site_of(code).and_then(|it| list.site(it)).filter(|it| it.domain == code);
@@ -81,7 +90,7 @@ async fn answer(
     finish: fn(&Visit, &mut Draft, Option<&Counts>),
 ) -> Answer<Response> {
     let drafted = source::reading(visit, move |visit, source| {
-        let shelf = Shelf::new(visit, source);
+        let shelf = Shelf::new(visit, source)?;
         let Some(target) = Target::of(&shelf) else { return Ok(None) };
         let (mut draft, figures) = (draft(&shelf, &target)?, released::sources(&shelf)?);
         let is_download = source.is_recorded && !visit.field("csv").is_empty();
@@ -129,23 +138,6 @@ async fn answer(
     })
 }
 
-/// A published number with its interval.
-fn ratio(cell: &Cell) -> Option<Ratio> {
-    Some(Ratio { value: cell.value?, lo: cell.lo, hi: cell.hi })
-}
-
-fn cell(Ratio { value, lo, hi }: Ratio) -> Cell {
-    Cell { value: Some(value), lo, hi, ..Cell::default() }
-}
-
-/// The percentage of a part in a whole. Like a release, it is silent if the rest may be fewer people than the floor:
-/// "100 %" would tell of each member of an audience what they use.
-fn reach(part: Ratio, whole: Ratio, floor: f64) -> Option<Cell> {
-    let noise = (whole.value - whole.lo).hypot(part.value - part.lo);
-    let share = part.over(whole).filter(|_| whole.value - part.value - noise >= floor)?;
-    Some(Cell { decimals: 1, ..cell(share.at_most(1.0).times(100.0)) })
-}
-
 fn floor(visit: &Visit) -> f64 {
     visit.portal.service.run().policy.floor.people().into()
 }
@@ -156,26 +148,13 @@ fn compare(rows: &mut [Row], everybody: &[Row], has_own_time: bool) {
         everybody.iter().map(|it| (it.code.as_str(), it)).collect();
     for row in rows {
         let Some(all) = everybody.get(row.code.as_str()) else { continue };
-        let index = || ratio(row.reach.as_ref()?)?.over(ratio(all.reach.as_ref()?)?);
-        row.index = row.index.take().or_else(|| index().map(|it| cell(it.times(100.0))));
+        let reaches = row.estimated_reach.as_ref().zip(all.estimated_reach.as_ref());
+        row.index = row
+            .index
+            .take()
+            .or_else(|| reaches.map(|(reach, usual)| Cell::of(&reach.over(usual, Unit::Index))));
         if !has_own_time {
             (row.minutes, row.visits) = (all.minutes.clone(), all.visits.clone());
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_reach_is_withheld_when_fewer_than_the_floor_may_be_left() {
-        let within = |value: f64, half: f64| Ratio { value, lo: value - half, hi: value + half };
-        let of =
-            |part| reach(within(part, 30.0), within(1_000.0, 40.0), 50.0).and_then(|it| it.value);
-        assert_eq!(
-            [of(250.0), of(900.0), of(901.0), of(1_020.0)],
-            [Some(25.0), Some(90.0), None, None]
-        );
     }
 }

@@ -100,7 +100,7 @@ fn reviewed(visit: &Visit, review: &Review) -> Value {
     };
     let page = paged(visit, &rows);
     let previous = review.previous.as_ref().map(|it| &it.manifest);
-    let before = |it: &Manifest| json!({ "id": it.id, "methods": manifest.method_change(it), "is_comparable": super::place::are_comparable(it, manifest) });
+    let before = |it: &Manifest| json!({ "id": it.id, "methods": manifest.method_change(it), "is_comparable": have_equal_days(it, manifest) });
     json!({
         "life": review.life, "previous": previous.map(before), "tables": tables,
         "words": super::shown::words(&manifest.product),
@@ -108,5 +108,12 @@ fn reviewed(visit: &Visit, review: &Review) -> Value {
         "cells": [manifest.cells_released, manifest.cells_measured()],
         "least": rows.iter().map(|it| it.people).min(), "least_allowed": manifest.floor,
         "rows": page.rows.iter().map(shown).collect::<Vec<_>>(), "page": page.page, "pages": page.pages,
+    })
+}
+
+/// Whether both releases are of whole months or of equally many days: more days include more people.
+fn have_equal_days(first: &Manifest, second: &Manifest) -> bool {
+    first.days().zip(second.days()).is_none_or(|(first, second)| {
+        first.loaded == second.loaded || first.loaded == first.of && second.loaded == second.of
     })
 }

@@ -15,7 +15,6 @@ use publication::dimension::Dimension;
 use reference::{Level, OwnZone};
 use serde_json::{Value, json};
 
-pub use crate::brief::are_comparable;
 use crate::brief::{self, Anchor, Brief, Cut, Panel, Question, Shelf, Subject};
 use crate::find;
 use crate::page::Answer;
@@ -68,10 +67,7 @@ fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
 
     let footfall = shelf.cuts(&footfall::FOOTFALL, &subjects)?;
     let leads_with_visitors = match visit.field("view") {
-        "" => {
-            visit.field("hour").is_empty()
-                && footfall.iter().flat_map(|(_, cut)| &cut.cells).any(|it| it.value.is_some())
-        }
+        "" => visit.field("hour").is_empty() && footfall.iter().any(|(_, cut)| cut.has_figure()),
         view => view == "visitors",
     };
     let view = |of_visitors| {

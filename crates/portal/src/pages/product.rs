@@ -35,7 +35,7 @@ pub fn listed(products: &[Current]) -> Vec<Value> {
 
 pub async fn list(Extension(visit): Visiting) -> Answer {
     let values = source::reading(&visit, |_, source| {
-        Ok(json!({ "products": listed(&source.products), "notices": source.notices }))
+        Ok(json!({ "products": listed(&source.readable.products), "notices": source.notices }))
     });
     Ok(Page::new("products.html", values.await?))
 }
@@ -51,7 +51,7 @@ pub async fn show(Extension(visit): Visiting, Path(name): Path<String>) -> Answe
                 .run()
                 .allow(partner, &Use { products: &[&name], ..Use::default() })?;
         }
-        let Some(product) = source.products.iter().find(|it| it.product == name) else {
+        let Some(product) = source.readable.products.iter().find(|it| it.product == name) else {
             return Ok(None);
         };
         let Some(release) = release_of(visit, product) else { return Ok(None) };

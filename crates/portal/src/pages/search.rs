@@ -34,8 +34,12 @@ fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
         let own = places.iter().filter(|it| it.0 == key).take(LISTED);
         own.map(|it| json!(shelf.label(key, &it.1))).collect()
     };
-    let has_web =
-        shelf.source.products.iter().any(|it| Properties::of(it.product).rows == Rows::Visits);
+    let has_web = shelf
+        .source
+        .readable
+        .products
+        .iter()
+        .any(|it| Properties::of(it.product).rows == Rows::Visits);
     let (sites, sees_sites) = (sites(shelf, q), has_web && partner.authority.is_none());
     let is_named =
         |category: &&String| has_web && plain(q).len() > 2 && plain(category).contains(&plain(q));
@@ -62,7 +66,7 @@ fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
         "q": q, "count": districts.len(), "found": districts.iter().take(LISTED).collect::<Vec<_>>(),
         "zones": labels(Dimension::Zone), "lads": labels(Dimension::PresentLad), "sites": sites.collect::<Vec<_>>(),
         "levels": levels, "credit": reference::TOWNS_ATTRIBUTION, "areas": partner.places.as_ref().map(Places::codes),
-        "barred": barred, "categories": categories, "has_products": !shelf.source.products.is_empty(),
+        "barred": barred, "categories": categories, "has_products": !shelf.source.readable.products.is_empty(),
     });
     let panels = if q.is_empty() { overview(shelf, &zones)? } else { Vec::new() };
     Ok(Some(Brief { template: "places.html", values, figures: Vec::new(), panels }))

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use axum::Extension;
 use axum::response::Response;
 use error::Result;
+use estimator::measure::{self, DAILY_AUDIENCE, LOCAL_AUDIENCE, REACH};
 use publication::dimension::Dimension;
 use serde_json::json;
 
@@ -16,16 +17,15 @@ use crate::page::Answer;
 use crate::visit::Visiting;
 
 pub const AUDIENCE: Question<'_> =
-    Question { id: "audience", products: &["web_audience", "web_usage"], ..Question::PEOPLE };
+    Question { id: "audience", measures: &[&measure::AUDIENCE], ..Question::PEOPLE };
 
 const FIGURES: [Question<'_>; 3] = [
     AUDIENCE,
-    Question { id: "reach", measures: &["reach"], ..AUDIENCE },
-    Question { id: "daily", measures: &["average_day"], ..AUDIENCE },
+    Question { id: "reach", measures: &[&REACH], ..AUDIENCE },
+    Question { id: "daily", measures: &[&DAILY_AUDIENCE], ..AUDIENCE },
 ];
 
-const PROFILE: Question<'_> =
-    Question { form: Form::Bars, measures: &["composition", "people"], ..AUDIENCE };
+const PROFILE: Question<'_> = Question { form: Form::Bars, prefers_shares: true, ..AUDIENCE };
 
 const PANELS: [Question<'_>; 4] = [
     Question { id: "age", by: &[Dimension::AgeBand], ..PROFILE },
@@ -48,7 +48,7 @@ const PANELS: [Question<'_>; 4] = [
 const MAP: Question<'_> = Question {
     id: "site_map",
     form: Form::Map,
-    products: &["place_web"],
+    measures: &[&LOCAL_AUDIENCE],
     by: &[Dimension::PresentIn, Dimension::PresentLad],
     may_widen: true,
     ..Question::PEOPLE
@@ -57,7 +57,7 @@ const MAP: Question<'_> = Question {
 const OVERLAP: Question<'_> = Question {
     id: "overlap",
     form: Form::Bars,
-    products: &["web_overlap"],
+    measures: &[&measure::AUDIENCE],
     by: &[Dimension::Combination],
     ..Question::PEOPLE
 };

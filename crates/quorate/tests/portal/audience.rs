@@ -6,6 +6,7 @@ use std::path::Path;
 
 use tempfile::TempDir;
 
+use crate::one_number::every_table_has_the_numbers_of_the_route;
 use crate::served::{Browser, MARKUP, PASSWORD, SERVE, Served, edit, encoded, run};
 
 const PEOPLE: u32 = 16_800;
@@ -42,6 +43,7 @@ fn count(is_counted: impl Fn(u32) -> bool) -> f64 {
 fn a_planner_gets_true_audiences_and_pays_only_by_the_button() {
     let served = &town();
     released_age_bands_add_up(served);
+    assert!(every_table_has_the_numbers_of_the_route(served, "bea", "/site?domain=tesco.com") >= 5);
     a_crossing_is_priced_and_then_free(served);
     joint_reach_counts_each_person_once(served);
     wrong_choices_and_barred_searches_say_why(served);

@@ -8,6 +8,7 @@ use jiff::ToSpan;
 use jiff::civil::{Date, date};
 use tempfile::TempDir;
 
+use crate::one_number::every_table_has_the_numbers_of_the_route;
 use crate::served::{PASSWORD, SERVE, Served, edit, run};
 
 const POLICY: &str = r#"product = "footfall"
@@ -76,6 +77,9 @@ fn a_week_meets_the_one_before_and_last_years_within_an_agreement() {
         let says = |percent| newest.contains(&format!("{title}</dt><dd><b>{percent} % more<"));
         assert!(rise.into_iter().any(says), "{title}: {newest}");
     }
+    let compared =
+        every_table_has_the_numbers_of_the_route(&served, "all-buyer", "/place?code=HS1");
+    assert!(compared >= 5, "{compared}");
     let saved = page("all-buyer", "code=HS1&week=2026-09-28&csv=week");
     assert_eq!(
         ["footfall-2026-09", "footfall-2026-10"].map(|it| saved.matches(it).count()),

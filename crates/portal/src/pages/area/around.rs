@@ -35,12 +35,11 @@ pub fn panels(shelf: &Shelf<'_>, zone: &OwnZone, most: usize) -> Result<Vec<Pane
         }
         let by = &[Dimension::PresentIn, Dimension::District];
         let Some(mut cut) = shelf.cut(&Question { by, ..question }, &everybody)? else { continue };
-        cut.cells = near
-            .iter()
-            .filter_map(|code| cut.cells.iter().find(|it| it.code == *code))
-            .cloned()
-            .collect();
-        if cut.cells.iter().any(|it| it.value.is_some()) {
+        let of_place = |code: &&str| {
+            cut.estimates.iter().find(|estimate| estimate.labels[0] == *code).cloned()
+        };
+        cut.estimates = near.iter().filter_map(of_place).collect();
+        if cut.has_figure() {
             let mut panel = Panel {
                 more: json!({ "own": own }),
                 ..shelf.panel((question.id, Form::Bars), &cut)

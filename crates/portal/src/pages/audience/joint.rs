@@ -6,16 +6,15 @@ use axum::Extension;
 use axum::http::Method;
 use axum::response::Response;
 use error::Result;
-use publication::ANY;
+use estimator::measure::REACH;
 use publication::dimension::Dimension;
-use query::Table;
 use serde_json::json;
 
 use super::question::{Counts, Part, Rows, Statement, one_of};
 use super::target::Target;
-use super::{Draft, Row, floor, ratio, reach, released};
+use super::{Draft, Row, released};
 use crate::brief::Shelf;
-use crate::cells::{self, Cell};
+use crate::cells::Cell;
 use crate::find;
 use crate::page::Answer;
 use crate::pages::site::members;
@@ -84,42 +83,51 @@ fn question(shelf: &Shelf<'_>, target: &Target, sites: &[&str]) -> Statement {
     statement
 }
 
-/// The rows from a released list that has all these sites; none if a combination with any of them is hidden.
+/// The rows from a released list that has all these sites; none if a combination with any of them is withheld.
 fn of_overlap(shelf: &Shelf<'_>, sites: &[&str]) -> Result<Vec<Row>> {
-    let Some((product, release)) = released::beside(shelf, released::OVERLAP) else {
+    let Some(request) = released::everybody(shelf)? else { return Ok(Vec::new()) };
+    let Some(listed) = shelf.estimator.estimate(&request.clone().by(Dimension::Combination))?
+    else {
         return Ok(Vec::new());
     };
-    let combinations = |tables: Vec<Table>| {
-        let table = tables.iter().find(|it| it.keys == [Dimension::Combination]);
-        table.map_or(Ok(Vec::new()), |it| {
-            cells::cut(it, (Some(Dimension::Combination), "people"), &[])
-        })
+    let combinations: Vec<&str> =
+        listed.estimates.iter().map(|estimate| estimate.labels[0].as_str()).collect();
+    let row = |code: &str, counted: &[&str], least: usize| -> Result<Option<Row>> {
+        let request = request
+            .clone()
+            .only(Dimension::Combination, with_at_least(&combinations, sites, counted, least));
+        let people = shelf
+            .figure(&request)?
+            .filter(|people| people.value().is_some() && !people.lacks_parts);
+        let row = Row::of(shelf.visit, code).with_reach(shelf.figure(&request.of(&REACH))?);
+        Ok(people.map(|people| Row { people: Some(Cell::of(&people)), ..row }))
     };
-    let (printed, customers) =
-        (combinations(shelf.tables(release)?)?, combinations(product.tables(&release.period)?)?);
-    let base = customers.iter().find(|it| it.code == ANY).and_then(ratio);
-    let row = |code: &str, own: &[&str], least: usize| {
-        let people = |all| released::sum(&with_at_least(all, sites, own, least));
-        let reach = reach(ratio(&people(&customers)?)?, base?, floor(shelf.visit));
-        Some(Row { people: Some(people(&printed)?), reach, ..Row::of(shelf.visit, code) })
+    // A site has the same audience here as on its own page.
+    let alone = released::rows(shelf, Dimension::Site, &Target::default())?;
+    let of_site = |site: &&str| match alone.iter().find(|row| row.code == *site) {
+        Some(row) => Ok(Some(row.clone())),
+        None => row(site, &[site], 1),
     };
-    let rows = [row(AT_LEAST_ONE, sites, 1), row(AT_LEAST_TWO, sites, 2)];
-    Ok(rows
+    let rows = [row(AT_LEAST_ONE, sites, 1), row(AT_LEAST_TWO, sites, 2)]
         .into_iter()
-        .chain(sites.iter().map(|it| row(it, &[it], 1)))
-        .collect::<Option<_>>()
-        .unwrap_or_default())
+        .chain(sites.iter().map(of_site));
+    Ok(rows.collect::<Result<Option<_>>>()?.unwrap_or_default())
 }
 
-/// The combinations with at least so many of `own`, in the list that has all `sites`.
-fn with_at_least(combinations: &[Cell], sites: &[&str], own: &[&str], least: usize) -> Vec<Cell> {
-    let mut named = combinations.iter().map(|it| members(&it.code));
+/// The combinations with at least so many of the `counted` sites, in the list that has all `sites`.
+fn with_at_least<'all>(
+    combinations: &[&'all str],
+    sites: &[&str],
+    counted: &[&str],
+    least: usize,
+) -> Vec<&'all str> {
+    let mut named = combinations.iter().map(|combination| members(combination));
     let list = named.find(|(_, has)| sites.iter().all(|it| has.contains(it))).map(|(list, _)| list);
-    let is_wanted = |it: &&Cell| {
-        let (name, has) = members(&it.code);
-        Some(name) == list && own.iter().filter(|it| has.contains(it)).count() >= least
+    let is_wanted = |combination: &&str| {
+        let (name, has) = members(combination);
+        Some(name) == list && counted.iter().filter(|it| has.contains(it)).count() >= least
     };
-    combinations.iter().filter(is_wanted).cloned().collect()
+    combinations.iter().copied().filter(is_wanted).collect()
 }
 
 fn finish(visit: &Visit, draft: &mut Draft, counts: Option<&Counts>) {
@@ -151,30 +159,14 @@ mod tests {
 
     #[test]
     fn a_part_of_a_list_counts_each_person_once_and_two_lists_say_nothing() {
-        let all = [
-            "n: a",
-            "n: b",
-            "n: a + b",
-            "n: c",
-            "n: a + c",
-            "n: b + c",
-            "n: a + b + c",
-            "s: d",
-            ANY,
-        ];
-        let cell = |(at, code): (i32, &str)| Cell {
-            code: code.to_owned(),
-            value: Some(2_f64.powi(at)),
-            ..Cell::default()
-        };
-        let mut all: Vec<Cell> = (0..).zip(all).map(cell).collect();
-        let people = |all: &[Cell], sites: &[&str], least| {
-            released::sum(&with_at_least(all, sites, sites, least))?.value
-        };
-        assert_eq!(people(&all, &["a", "c"], 1), Some(125.0));
-        assert_eq!(people(&all, &["a", "c"], 2), Some(80.0));
-        assert_eq!(people(&all, &["a", "d"], 1), None);
-        all[2].value = None;
-        assert_eq!(people(&all, &["a", "c"], 1), None);
+        let all =
+            ["n: a", "n: b", "n: a + b", "n: c", "n: a + c", "n: b + c", "n: a + b + c", "s: d"];
+        let chosen = |sites: &[&str], least| with_at_least(&all, sites, sites, least);
+        assert_eq!(
+            chosen(&["a", "c"], 1),
+            ["n: a", "n: a + b", "n: c", "n: a + c", "n: b + c", "n: a + b + c"]
+        );
+        assert_eq!(chosen(&["a", "c"], 2), ["n: a + c", "n: a + b + c"]);
+        assert_eq!(chosen(&["a", "d"], 1), [""; 0]);
     }
 }

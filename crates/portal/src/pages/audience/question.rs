@@ -9,14 +9,17 @@ use arrow::array::{Array, AsArray, RecordBatch};
 use arrow::compute::cast;
 use arrow::datatypes::{DataType, Float64Type};
 use error::{Code, Error, Result};
+use estimator::Estimate;
+use estimator::measure::Unit;
 use publication::{Period, Ratio};
 use serde_json::{Value, json};
 use server::Asker;
 
 use super::menu::{self, Menu};
 use super::target::Target;
-use super::{Row, cell, floor, reach, released};
+use super::{Row, floor, released};
 use crate::brief::Shelf;
+use crate::cells::Cell;
 use crate::page::{Answer, Refusal};
 use crate::pages::{console, shown};
 use crate::visit::Visit;
@@ -69,7 +72,7 @@ pub struct Statement {
 type Numbers = BTreeMap<String, BTreeMap<String, BTreeMap<&'static str, Ratio>>>;
 
 pub struct Counts {
-    /// With their intervals: shares rest on these.
+    /// With their intervals, which say whether a share leaves enough people.
     customers: Numbers,
     /// With their ranges, and of the population if the page's release is.
     printed: Numbers,
@@ -109,7 +112,7 @@ impl Statement {
             )
         });
         let audience =
-            target.conditions(&[]).iter().map(|(key, codes)| one_of(key.name(), codes)).collect();
+            target.conditions().iter().map(|(key, codes)| one_of(key.name(), codes)).collect();
         let mut statement = Self {
             selects: Vec::new(),
             has_time: false,
@@ -239,21 +242,36 @@ fn read(batch: &RecordBatch, measure: &'static str, numbers: &mut Numbers) -> Re
 impl Counts {
     /// A row for each published group of `people`, with its reach in `base`.
     pub fn rows(&self, visit: &Visit, people: Part, base: Part) -> Vec<Row> {
-        let number = |part: Part, code: &str, measure| {
-            self.customers.get(part.name())?.get(code)?.get(measure).copied()
+        let estimate = |part: Part, code: &str, measure| {
+            let number =
+                |numbers: &Numbers| numbers.get(part.name())?.get(code)?.get(measure).copied();
+            let name = format!("{} {code} {measure}", part.name());
+            Some(Estimate::of_question(
+                &name,
+                number(&self.printed)?,
+                number(&self.customers)?,
+                floor(visit),
+            ))
         };
-        let row = |(code, printed): (&String, &BTreeMap<&str, Ratio>)| {
-            let users = number(people, code, "people")?;
-            let per_user = |measure| number(people, code, measure)?.over(users).map(cell);
+        let row = |code: &String| {
+            let users = estimate(people, code, "people")?;
+            let per_user = |measure| {
+                Some(Cell::of(&estimate(people, code, measure)?.over(&users, Unit::Mean)))
+            };
             Some(Row {
-                people: printed.get("people").copied().map(cell),
-                reach: number(base, "", "people").and_then(|all| reach(users, all, floor(visit))),
+                people: Some(Cell::of(&users)),
                 minutes: per_user("minutes"),
                 visits: per_user("visits"),
                 ..Row::of(visit, code)
+                    .with_reach(estimate(base, "", "people").map(|all| users.percent_of(&all)))
             })
         };
-        self.printed.get(people.name()).into_iter().flatten().filter_map(row).collect()
+        self.printed
+            .get(people.name())
+            .into_iter()
+            .flat_map(BTreeMap::keys)
+            .filter_map(row)
+            .collect()
     }
 }
 

@@ -13,15 +13,14 @@ use crate::brief::Shelf;
 /// The fields of a form that say whom it is about, and when.
 pub const FIELDS: [&str; 5] = ["youngest", "oldest", "gender", "home", "month"];
 
-/// Each gender as questions have it, and as releases do.
-const GENDERS: [[&str; 2]; 2] = [["F", "F+"], ["M", "M+"]];
+const GENDERS: [&str; 2] = ["F", "M"];
 
 /// Everybody by default.
 #[derive(Default)]
 pub struct Target {
     /// Neighbouring bands; none for all ages.
     ages: Vec<&'static str>,
-    gender: Option<[&'static str; 2]>,
+    gender: Option<&'static str>,
     home: Option<Home>,
 }
 
@@ -44,7 +43,7 @@ impl Target {
             Some(&bands[one.min(other)..=one.max(other)]).filter(|it| it.len() < bands.len());
         let mut target = Self { ages: ages.unwrap_or_default().to_vec(), ..Self::default() };
         if let Some(own) = chosen("gender") {
-            target.gender = Some(GENDERS.into_iter().find(|[code, _]| *code == own)?);
+            target.gender = Some(GENDERS.into_iter().find(|code| *code == own)?);
         }
         if let Some(own) = chosen("home") {
             target.home = Some(homes(shelf).into_iter().find(|it| it.code == own)?);
@@ -59,22 +58,11 @@ impl Target {
         self.ages.is_empty() && self.gender.is_none() && self.home.is_none()
     }
 
-    /// The keys that it restricts with their values: as a table with these keys has them, or else as a question does.
-    pub fn conditions(&self, keys: &[Dimension]) -> Vec<(Dimension, Vec<&'static str>)> {
+    /// The keys that it restricts, with their values.
+    pub fn conditions(&self) -> Vec<(Dimension, Vec<&'static str>)> {
         let ages = (!self.ages.is_empty()).then(|| (Dimension::AgeBand, self.ages.clone()));
-        let gender = self.gender.map(|[plain, plus]| {
-            if keys.contains(&Dimension::GenderPlus) {
-                (Dimension::GenderPlus, vec![plus])
-            } else {
-                (Dimension::Gender, vec![plain])
-            }
-        });
+        let gender = self.gender.map(|gender| (Dimension::Gender, vec![gender]));
         [ages, gender, self.home.map(|it| (it.key, vec![it.code]))].into_iter().flatten().collect()
-    }
-
-    /// How many cells of a table add up to it.
-    pub fn cells(&self) -> usize {
-        self.ages.len().max(1)
     }
 
     /// The choices, and what else could be chosen.
@@ -83,7 +71,7 @@ impl Target {
         let mut homes: Vec<_> = homes(shelf).into_iter().map(label).collect();
         homes.sort_by_cached_key(|it| (it.key != Dimension::Region.name(), it.name.clone()));
         json!({
-            "ages": self.ages, "gender": self.gender.map(|[code, _]| code), "home": self.home.map(label),
+            "ages": self.ages, "gender": self.gender, "home": self.home.map(label),
             "is_everybody": self.is_everybody(), "bands": AgeBand::ALL.map(AgeBand::label), "homes": homes,
             "is_local": shelf.source.partner.places.is_some(),
         })

@@ -1,26 +1,29 @@
 //! Everybody in a place, with its residents: how many at an hour, who they are, and their websites.
 
 use error::Result;
+use estimator::Measure;
+use estimator::measure::{
+    self, ACTIVE_ON_ANY_DAY, ACTIVE_PHONES, LOCAL_AUDIENCE, PEOPLE, PRESENT_ON_ANY_DAY,
+};
 use publication::dimension::Dimension;
 use reference::{Level, OwnZone};
 use serde_json::json;
 
 use super::{changes, figures};
 use crate::brief::{Brief, Cut, Form, Panel, Question, Shelf, Subject};
-use crate::cells;
 use crate::map::{self, Map};
 use crate::pages::area::around;
 
 /// The most rows of a ranking, in its file; the page shows the first few.
 const RANKED: usize = 200;
 
-const DAILY: &[&str] = &["average_day", "people"];
-const STAYS: &[&str] = &["visitors", "zone_visitors", "profiles", "catchment"];
+/// Those who are in a place at an hour, the most telling first.
+const AT_AN_HOUR: &[&Measure] =
+    &[&measure::PRESENT, &PRESENT_ON_ANY_DAY, &ACTIVE_PHONES, &ACTIVE_ON_ANY_DAY];
 
 pub const PRESENT: Question<'_> = Question {
     id: "present",
-    products: &["present_population", "presence"],
-    measures: DAILY,
+    measures: AT_AN_HOUR,
     needs: Some(Dimension::Hour),
     at: &[Dimension::Hour, Dimension::DayType],
     ..Question::PEOPLE
@@ -33,9 +36,9 @@ pub const PRESENT_IN_PART: Question<'_> = Question {
     ..PRESENT
 };
 
-pub const MONTHLY: Question<'_> = Question { id: "monthly", products: STAYS, ..Question::PEOPLE };
+pub const MONTHLY: Question<'_> = Question { id: "monthly", ..Question::PEOPLE };
 pub const RESIDENTS: Question<'_> =
-    Question { id: "residents", products: &["residents"], ..Question::PEOPLE };
+    Question { id: "residents", measures: &[&measure::RESIDENTS], ..Question::PEOPLE };
 
 pub const HOURS: Question<'_> = Question {
     id: "hours",
@@ -53,18 +56,16 @@ const PARTS: Question<'_> = Question {
     ..HOURS
 };
 
-const ARRIVALS: Question<'_> = Question { id: "arrivals", products: &["zone_visitors"], ..PARTS };
+const ARRIVALS: Question<'_> = Question { id: "arrivals", measures: &[&PEOPLE], ..PARTS };
 
-const BARS: Question<'_> =
-    Question { form: Form::Bars, products: STAYS, may_widen: true, ..Question::PEOPLE };
-const PROFILE: Question<'_> = Question { measures: &["composition", "people"], ..BARS };
+const BARS: Question<'_> = Question { form: Form::Bars, may_widen: true, ..Question::PEOPLE };
+const PROFILE: Question<'_> = Question { prefers_shares: true, ..BARS };
 
 const HOMES: Question<'_> = Question {
     id: "homes",
     form: Form::Ranked,
-    products: &["catchment", "visitors", "zone_visitors", "profiles", "present_population"],
     by: &[Dimension::District, Dimension::NightHome, Dimension::Lad, Dimension::Area],
-    measures: DAILY,
+    measures: &[&PEOPLE, &measure::PRESENT, &PRESENT_ON_ANY_DAY],
     at: &[Dimension::Daypart],
     ..BARS
 };
@@ -72,13 +73,13 @@ const HOMES: Question<'_> = Question {
 const DAYS: Question<'_> = Question {
     id: "days",
     form: Form::Columns,
-    products: &["daily_presence"],
+    measures: &[&measure::PRESENT],
     by: &[Dimension::Day],
     at: &[Dimension::Daypart],
     ..BARS
 };
 
-const WEB: Question<'_> = Question { form: Form::Ranked, products: &["place_web"], ..BARS };
+const WEB: Question<'_> = Question { form: Form::Ranked, measures: &[&LOCAL_AUDIENCE], ..BARS };
 
 /// The panels between the map and the trend.
 const PANELS: [Question<'_>; 11] = [
@@ -146,15 +147,22 @@ fn nearby(shelf: &Shelf<'_>, answer: &Cut<'_>, subjects: &[Subject]) -> Result<O
     let Some(centre) = gazetteer.centre(level, &anchor.code) else { return Ok(None) };
     let near = map::nearest(gazetteer, centre).into_iter().filter_map(|it| it.1.within(level));
     let codes: Vec<&str> = near.collect();
-    let around = [(anchor.key, &codes[..])];
-    let mut cut = Cut { by: Some(anchor.key), anchor: None, ..answer.clone() };
-    let fixed = answer.fixed();
-    let wanted = [&around[..], &cells::wanted(&fixed)].concat();
-    cut.cells = cells::cut(&cut.table, (cut.by, cut.measure), &wanted)?;
+    let around = answer.request.clone().only(anchor.key, codes).by(anchor.key);
+    let Some(cut) = shelf.run(around.clone())? else { return Ok(None) };
+    let cut = Cut { at: answer.at.clone(), ..cut };
+    let at_any_time = answer
+        .at
+        .iter()
+        .fold(around, |request, (key, _)| request.without(|other| other == *key).by(*key));
+    let amounts = shelf
+        .run(at_any_time)?
+        .into_iter()
+        .flat_map(|cut| cut.estimates)
+        .filter_map(|estimate| estimate.value());
     let mut panel = shelf.panel(("nearby", Form::Map), &cut);
     shelf.add(&mut panel, cut.by, shelf.series(0, &cut));
     panel.rank();
-    let mut map = Map::of(level, &cut.cells, cells::amounts(&cut.table, cut.measure, &around)?);
+    let mut map = Map::of(level, &cut.cells(), amounts.collect());
     map.around = Some(centre);
     map.chosen = subjects.iter().map(|it| it.label.code.clone()).collect();
     map = map.leading_to(Some(

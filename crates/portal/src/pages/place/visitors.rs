@@ -3,19 +3,20 @@
 use std::ops::Range;
 
 use error::Result;
+use estimator::measure::{DAILY_VISITORS, VISITOR_HOURS, VISITORS};
+use estimator::{Estimate, State, finding};
 use publication::dimension::{DAY_TYPES, Dimension};
 use reference::OwnZone;
 use serde_json::{Value, json};
 
 use super::footfall::{DAYS, DIFFERENT, FOOTFALL};
 use super::{catchment, changes, everybody, figures, peers, profile, week};
-use crate::brief::{Brief, Cut, Form, Label, Panel, Question, Shelf, Subject};
+use crate::brief::{Brief, Cut, Form, Label, Panel, Question, Series, Shelf, Subject};
 use crate::cells::Cell;
-use crate::change::Change;
 
 const HOURS: Question<'_> = Question {
     id: "footfall_hours",
-    products: FOOTFALL.products,
+    measures: &[&DAILY_VISITORS, &VISITORS],
     may_widen: true,
     ..everybody::HOURS
 };
@@ -37,9 +38,12 @@ pub fn describe(shelf: &Shelf<'_>, subjects: &[Subject], zone: Option<&OwnZone>)
     let (figures, _) = figures(shelf, &[FOOTFALL, DIFFERENT], subjects)?;
     let footfall = shelf.cuts(&FOOTFALL, subjects)?;
     let mut panels = Vec::from_iter(week::panel(shelf, subjects)?);
-    panels.extend(panels.first().map(|it| week::by_kind_of_day(shelf, it)));
+    panels.extend(panels.first().map(|it| week::by_kind_of_day(shelf, it, subjects)).transpose()?);
     panels.extend(catchment::panels(shelf, subjects, zone)?);
-    panels.extend(shelf.ask(&HOURS, subjects)?);
+    if let Some(mut hours) = shelf.ask(&HOURS, subjects)? {
+        hours.series.iter_mut().for_each(add_peak);
+        panels.push(hours);
+    }
     panels.extend(shelf.ask(&DAYPARTS, subjects)?);
     panels.extend(spans(shelf, subjects)?);
     panels.extend(shelf.ask(&Question { may_widen: true, ..DAYS }, subjects)?);
@@ -52,17 +56,33 @@ pub fn describe(shelf: &Shelf<'_>, subjects: &[Subject], zone: Option<&OwnZone>)
     Ok(Brief { template: "place_visitors.html", values, figures, panels })
 }
 
-/// The two subjects with most visitors, and whether the first is clearly ahead.
+/// Names the hours that may be the busiest, unless that is most of the day.
+fn add_peak(series: &mut Series) {
+    let hours = &series.estimates;
+    let Some(peak) = finding::peak(hours) else { return };
+    let (Some(first), Some(last)) = (peak.contenders.first(), peak.contenders.last()) else {
+        return;
+    };
+    if 2 * (last - first) < hours.len() {
+        let [first, last] = [first, last].map(|position| &hours[*position].labels[0]);
+        series.peak = json!({ "cell": Cell::of(&hours[peak.top]), "first": first, "last": last });
+    }
+}
+
+/// The two subjects with most visitors, and whether the first is clearly ahead of all others.
 fn leaders(footfall: &[(usize, Cut<'_>)]) -> Option<Value> {
-    let published = footfall
+    let (subjects, estimates): (Vec<usize>, Vec<Estimate>) = footfall
         .iter()
-        .filter_map(|(subject, cut)| Some((cut.cells.first()?.value?, subject, &cut.cells[0])));
-    let mut ranked: Vec<_> = published.collect();
-    ranked.sort_by(|(one, ..), (other, ..)| other.total_cmp(one));
-    let [(_, first, most), (_, second, next), ..] = ranked[..] else { return None };
-    Some(
-        json!({ "first": first, "second": second, "cell": most, "is_clear": Change::is_clearly_larger(most, next) }),
-    )
+        .filter_map(|(subject, cut)| Some((*subject, cut.estimates.first()?.clone())))
+        .unzip();
+    let peak = finding::peak(&estimates)?;
+    let others = estimates.iter().enumerate().filter(|(position, _)| *position != peak.top);
+    let others = others.filter_map(|(position, estimate)| Some((position, estimate.value()?)));
+    let (second, _) = others.max_by(|(_, first), (_, second)| first.total_cmp(second))?;
+    Some(json!({
+        "first": subjects[peak.top], "second": subjects[second], "cell": Cell::of(&estimates[peak.top]),
+        "is_clear": peak.contenders.len() == 1,
+    }))
 }
 
 /// The hours that visitors spend in each place in trading hours and in the evening, on each kind of day.
@@ -76,25 +96,23 @@ fn spans(shelf: &Shelf<'_>, subjects: &[Subject]) -> Result<Option<Panel>> {
         ..shelf.panel(("spans", Form::Bars), first)
     };
     for (subject, mut cut) in cuts {
-        let mut sums = Vec::new();
+        let of_place = cut.request.without(|key| key == Dimension::Hour).of(&VISITOR_HOURS);
+        (cut.at, cut.estimates) = (Vec::new(), Vec::new());
         for day_type in DAY_TYPES {
-            cut.at = vec![(Dimension::DayType, day_type.to_owned())];
-            let hours = cut.read(&cut.table)?;
-            if hours.iter().all(|it| it.status == publication::MISSING) {
-                continue;
+            for (name, span) in SPANS {
+                let hours = span.map(|hour| (hour % 24).to_string());
+                let sum = shelf.figure(
+                    &of_place
+                        .clone()
+                        .only(Dimension::DayType, [day_type])
+                        .only(Dimension::Hour, hours),
+                )?;
+                if let Some(mut sum) = sum.filter(|sum| sum.state != State::NotMeasured) {
+                    sum.labels = vec![format!("{day_type}_{name}")];
+                    cut.estimates.push(sum);
+                }
             }
-            sums.extend(SPANS.map(|(name, span)| {
-                let is_inside =
-                    |it: &&Cell| span.clone().any(|hour| it.code.parse() == Ok(hour % 24));
-                let inside = || hours.iter().filter(is_inside);
-                let stand_in =
-                    hidden_hour(&hours).filter(|_| inside().any(|it| it.value.is_some()));
-                let filled = inside()
-                    .map(|it| stand_in.as_ref().filter(|_| it.value.is_none()).unwrap_or(it));
-                Cell::sum(&format!("{day_type}_{name}"), filled)
-            }));
         }
-        (cut.at, cut.cells) = (Vec::new(), sums);
         panel.add(shelf.series(subject, &cut), |code| Label {
             key: "hours",
             code: code.to_owned(),
@@ -103,14 +121,4 @@ fn spans(shelf: &Shelf<'_>, subjects: &[Subject]) -> Result<Option<Panel>> {
     }
     panel.retain(|it| it.value.is_some());
     Ok(Some(panel))
-}
-
-/// What stands for a hidden hour in a sum: between nobody and the quietest published hour. Most hours of a night are hidden.
-fn hidden_hour(hours: &[Cell]) -> Option<Cell> {
-    let quietest = hours
-        .iter()
-        .filter_map(Cell::ranged)
-        .min_by(|one, other| one.value.total_cmp(&other.value))?;
-    let half = Cell::computed("", Some(publication::Ratio::exact(quietest.value / 2.0)), 0);
-    Some(Cell { range: Some((0.0, Some(quietest.hi))), ..half })
 }

@@ -2,39 +2,25 @@
 //!
 //! A week may lie in two releases. Weeks are compared on the days that both publish, so a hidden Sunday is no fall.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use error::Result;
+use estimator::{Against, Break, Comparison, Published, Request, When, finding, measured_days};
 use jiff::ToSpan;
 use jiff::civil::{Date, Weekday};
+use publication::MISSING;
 use publication::dimension::Dimension;
-use publication::{MISSING, Manifest, Period};
-use serde::Serialize;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::footfall::DAYS;
-use crate::brief::{Cut, Form, Label, Panel, Series, Shelf, Subject, hidden, obstacle, origin};
+use crate::brief::{Change, Cut, Form, Label, Panel, Series, Shelf, Subject, hidden, origin};
 use crate::cells::Cell;
-use crate::change::Change;
-
-/// The release that measured each day.
-type Calendar<'page> = BTreeMap<Date, &'page Manifest>;
-
-/// How a week differs from an earlier one.
-#[derive(Serialize)]
-struct Comparison {
-    change: Change,
-    /// How many days both weeks publish.
-    days: usize,
-    /// The day with the largest clear change, and that change.
-    standout: Option<(String, Change)>,
-}
 
 /// The days of the week of each subject, or of one subject in two weeks; `None` without seven days in a row.
 pub fn panel(shelf: &Shelf<'_>, subjects: &[Subject]) -> Result<Option<Panel>> {
     let cuts = shelf.cuts(&DAYS, subjects)?;
     let Some((_, first)) = cuts.first() else { return Ok(None) };
-    let offered = whole_weeks(&calendar(shelf, first).into_keys().collect());
+    let offered = whole_weeks(&calendar(shelf, first));
     let asked = shelf.visit.field("week").parse().ok().filter(|it| offered.contains(it));
     let Some(start) = asked.or(offered.first().copied()) else { return Ok(None) };
     let mut panel = Panel { by: "weekday", ..shelf.panel(("week", Form::Columns), first) };
@@ -48,9 +34,14 @@ pub fn panel(shelf: &Shelf<'_>, subjects: &[Subject]) -> Result<Option<Panel>> {
             read(shelf, *subject, cut, &calendar, start.saturating_sub(back.weeks()))
         });
         let (now, before, last_year) = (now?, before?, last_year?);
+        let week = sum_of(cut, days_from(start));
+        let total = shelf.figure(&week)?;
         totals.push(json!({
-            "subject": subject, "total": Cell::sum("", &now.cells), "days": now.cells.iter().filter_map(|it| it.value).count(),
-            "before": compare(&before.cells, &now.cells), "last_year": compare(&last_year.cells, &now.cells),
+            "subject": subject, "total": total.as_ref().map(Cell::of), "days": now.cells.iter().filter_map(|it| it.value).count(),
+            "is_whole": total.is_some_and(|total| !total.lacks_parts),
+            "before": compare(shelf, &week, Against::Before)?, "last_year": compare(shelf, &week, Against::YearBefore)?,
+            "standout": if subjects.len() == 1 { standout(shelf, &week)? } else { Value::Null },
+            "top": finding::busiest_day(&shelf.estimator, &week)?.as_ref().map(Cell::of),
         }));
         panel.series.push(now);
         panel.series.extend(
@@ -65,10 +56,11 @@ pub fn panel(shelf: &Shelf<'_>, subjects: &[Subject]) -> Result<Option<Panel>> {
 }
 
 /// The visits of a [`panel`]'s week from Monday to Friday, and at its weekend.
-pub fn by_kind_of_day(shelf: &Shelf<'_>, week: &Panel) -> Panel {
-    let is_weekend = |it: &&Cell| {
-        it.code.parse::<Date>().is_ok_and(|day| day.weekday().to_monday_one_offset() > 5)
-    };
+pub fn by_kind_of_day(shelf: &Shelf<'_>, week: &Panel, subjects: &[Subject]) -> Result<Panel> {
+    let days: Vec<Date> =
+        week.series[0].cells.iter().filter_map(|cell| cell.code.parse().ok()).collect();
+    let (weekend, weekdays): (Vec<Date>, Vec<Date>) =
+        days.into_iter().partition(|day| day.weekday().to_monday_one_offset() > 5);
     let mut panel = Panel {
         id: "day_types",
         form: Form::Bars,
@@ -77,13 +69,18 @@ pub fn by_kind_of_day(shelf: &Shelf<'_>, week: &Panel) -> Panel {
         words: week.words,
         ..Panel::default()
     };
-    for series in week.series.iter().filter(|it| it.cells[0].code == week.series[0].cells[0].code) {
-        let (weekend, weekdays): (Vec<&Cell>, Vec<&Cell>) =
-            series.cells.iter().partition(is_weekend);
-        let cells = vec![
-            Cell::sum("monday_to_friday", weekdays),
-            Cell::sum("saturday_and_sunday", weekend),
-        ];
+    for (subject, cut) in shelf.cuts(&DAYS, subjects)? {
+        let Some(series) = week.series.iter().find(|series| series.subject == subject) else {
+            continue;
+        };
+        let mut cells = Vec::new();
+        for (code, days) in [("monday_to_friday", &weekdays), ("saturday_and_sunday", &weekend)] {
+            let sum = shelf.figure(&sum_of(&cut, days.iter().copied()))?;
+            cells.push(sum.map_or_else(
+                || hidden(code),
+                |sum| Cell { code: code.to_owned(), ..Cell::of(&sum) },
+            ));
+        }
         let (at, origins) = (
             series.part.iter().cloned().collect(),
             series.origins.iter().take(1).cloned().collect(),
@@ -94,7 +91,12 @@ pub fn by_kind_of_day(shelf: &Shelf<'_>, week: &Panel) -> Panel {
             Series { part: None, at, origins, cells, ..series.clone() },
         );
     }
-    panel
+    Ok(panel)
+}
+
+/// The request for the sum of a cut over some days.
+fn sum_of(cut: &Cut<'_>, days: impl Iterator<Item = Date>) -> Request {
+    cut.request.without(|key| key == Dimension::Day).during(When::Days(days.collect()))
 }
 
 fn label(key: &'static str, code: String) -> Label {
@@ -106,20 +108,13 @@ fn days_from(start: Date) -> impl Iterator<Item = Date> {
 }
 
 /// The days that were measured as those of a cut were. Single days compare, however many of them a month has.
-fn calendar<'page>(shelf: &Shelf<'page>, cut: &Cut<'_>) -> Calendar<'page> {
-    let mut calendar = Calendar::new();
-    for release in shelf.history(cut.release) {
-        if obstacle(cut.release, release).is_none_or(|why| why == "uneven") {
-            let loaded = release.days();
-            let month =
-                release.period.parse::<Period>().into_iter().flat_map(Period::days).enumerate();
-            let days = month.filter(|(at, _)| {
-                loaded.as_ref().is_none_or(|it| it.positions().any(|own| own == *at))
-            });
-            calendar.extend(days.map(|(_, day)| (day, release)));
-        }
-    }
-    calendar
+fn calendar(shelf: &Shelf<'_>, cut: &Cut<'_>) -> BTreeSet<Date> {
+    let releases = shelf.source.readable.releases(&cut.release.product).into_iter();
+    let alike = releases.filter(|release| {
+        release.period <= cut.release.period
+            && Break::between(cut.release, release, cut.request.basis).is_none()
+    });
+    alike.flat_map(measured_days).collect()
 }
 
 /// The first days of the whole weeks, the newest first. They are Mondays, unless only other weeks were measured.
@@ -140,43 +135,47 @@ fn read(
     shelf: &Shelf<'_>,
     subject: usize,
     cut: &Cut<'_>,
-    calendar: &Calendar<'_>,
+    calendar: &BTreeSet<Date>,
     start: Date,
 ) -> Result<Series> {
-    let mut releases: Vec<&Manifest> =
-        days_from(start).filter_map(|it| calendar.get(&it).copied()).collect();
-    releases.dedup_by(|one, other| one.id == other.id);
-    let mut measured = Vec::new();
-    for release in &releases {
-        if let Some(table) = shelf.tables(release)?.iter().find(|it| it.keys == cut.table.keys) {
-            measured.extend(cut.read(table)?);
-        }
-    }
+    let measured =
+        sum_of(cut, days_from(start).filter(|day| calendar.contains(day))).by(Dimension::Day);
+    let (releases, estimates) = shelf
+        .estimator
+        .estimate(&measured)?
+        .map(|answer| (answer.releases, answer.estimates))
+        .unwrap_or_default();
     let cell = |day: String| {
-        let own = measured.iter().find(|it| it.code == day).cloned();
-        own.unwrap_or_else(|| Cell { status: MISSING.to_owned(), ..hidden(&day) })
+        let estimate = estimates.iter().find(|estimate| estimate.labels[0] == day);
+        estimate.map_or_else(|| Cell { status: MISSING.to_owned(), ..hidden(&day) }, Cell::of)
     };
     Ok(Series {
         part: Some(label("week", start.to_string())),
-        origins: releases.iter().rev().map(|it| origin(it, cut.measure)).collect(),
+        origins: releases.into_iter().map(origin).collect(),
         cells: days_from(start).map(|day| cell(day.to_string())).collect(),
+        estimates,
         ..shelf.series(subject, cut)
     })
 }
 
-fn compare(before: &[Cell], now: &[Cell]) -> Option<Comparison> {
-    let both = || before.iter().zip(now).filter(|(old, new)| old.value.and(new.value).is_some());
-    let (old, new): (Vec<&Cell>, Vec<&Cell>) = both().unzip();
-    let daily =
-        both().filter_map(|(old, new)| Some((new.code.clone(), Change::between(old, new)?)));
-    // The largest of seven changes passes its own range by chance too often, so its range must keep a quarter of it.
-    let clear = daily.filter(|(_, it)| it.lo.max(-it.hi) > it.value.abs() / 4.0);
-    Some(Comparison {
-        days: old.len(),
-        change: Change::between(&Cell::sum("", old), &Cell::sum("", new))?,
-        standout: clear
-            .max_by(|(_, one), (_, other)| one.value.abs().total_cmp(&other.value.abs())),
+/// How a week differs from an earlier one, or why that cannot be said; null if the two have no published day in common.
+fn compare(shelf: &Shelf<'_>, week: &Request, against: Against) -> Result<Value> {
+    let comparison = shelf.figure(&week.clone().against(against))?.and_then(|week| week.comparison);
+    Ok(match comparison {
+        None | Some(Comparison::Break(Break::OneHidden)) => Value::Null,
+        Some(comparison) => Change::or_why_not(Some(&comparison)),
     })
+}
+
+/// The day with the largest clear change against the week before, and that change.
+fn standout(shelf: &Shelf<'_>, week: &Request) -> Result<Value> {
+    let by_day =
+        shelf.estimator.estimate(&week.clone().by(Dimension::Day).against(Against::Before))?;
+    let days = by_day.map(|answer| answer.estimates).unwrap_or_default();
+    let day = finding::standout(&days).map(|position| &days[position]);
+    Ok(json!(
+        day.and_then(|day| Some((&day.labels[0], Change::of(day.comparison.as_ref()?.change()?))))
+    ))
 }
 
 #[cfg(test)]
@@ -192,20 +191,5 @@ mod tests {
         assert_eq!(offered("2026-09-20", 25), ["2026-10-05", "2026-09-28", "2026-09-21"]);
         assert_eq!(offered("2026-10-01", 8), ["2026-10-02"]);
         assert!(offered("2026-10-05", 6).is_empty());
-    }
-
-    #[test]
-    fn a_hidden_day_is_no_fall_and_a_crowd_stands_out() {
-        let week = |days: [f64; 3]| days.map(|it| Cell::example(&it.to_string(), it));
-        let quiet = compare(&week([900.0, 900.0, 500.0]), &week([910.0, 890.0, 0.0])).unwrap();
-        assert!(
-            quiet.days == 2
-                && quiet.change.lo < 0.0
-                && quiet.change.hi > 0.0
-                && quiet.standout.is_none()
-        );
-        let busy = compare(&week([900.0; 3]), &week([1_000.0, 2_000.0, 900.0])).unwrap();
-        assert_eq!(busy.standout.unwrap().0, "2000");
-        assert!(compare(&week([0.0; 3]), &week([900.0; 3])).is_none());
     }
 }

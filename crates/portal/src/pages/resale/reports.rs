@@ -19,8 +19,9 @@ const LISTED_MAX: usize = 200;
 
 pub async fn list(Extension(visit): Visiting) -> Answer {
     source::reading(&visit, |visit, source| {
-        let (shelf, partner) = (Shelf::new(visit, source), &source.partner);
+        let (shelf, partner) = (Shelf::new(visit, source)?, &source.partner);
         let months: BTreeSet<&str> = source
+            .readable
             .products
             .iter()
             .flat_map(|it| &it.manifests)
