@@ -123,11 +123,13 @@ export const questions = {
     const page = await openPlace(demo), hours = trueHours(demo, PLACE, "weekday");
     const days = rowsOf((await download(page, /Download the table.*How did the week go/)).buffer).sort((one, other) => other.people - one.people);
     assert.deepEqual([days[0].week, days[0].weekday], ["2026-10-05", "3"]);
-    const peak = Number((await page.locator("#footfall_hours .said").innerText()).match(/around (\d+)/)[1]);
-    const ofTruePeak = hours.find(it => Number(it.labels.hour) === peak).adults / largest(hours)[0].adults;
-    assert(ofTruePeak > 0.85, `${peak}:00 has ${ofTruePeak} of the true peak`);
+    // Where the hours cannot be told apart, the page names the span in which the peak lies.
+    const [, first, last = first] = (await page.locator("#footfall_hours .said").innerText()).match(/Weekdays peak (?:around|between) (\d+):00(?: and (\d+):00)?/);
+    const named = hours.filter(hour => Number(hour.labels.hour) >= Number(first) && Number(hour.labels.hour) <= Number(last));
+    const ofTruePeak = largest(named)[0].adults / largest(hours)[0].adults;
+    assert(ofTruePeak > 0.85, `${first}:00 to ${last}:00 reaches ${ofTruePeak} of the true peak`);
     const evening = demo.holds(await demo.figure(cell(page, "spans", "Weekday, 18:00")), sum(hours.filter(it => it.labels.hour >= 18 || it.labels.hour < 6)));
-    return `Wednesday; ${peak}:00, which has ${ofTruePeak.toFixed(2)} of the true peak; evening hours ${evening}`;
+    return `Wednesday; ${first}:00 to ${last}:00, which reaches ${ofTruePeak.toFixed(2)} of the true peak; evening hours ${evening}`;
   },
 
   // How do they split into residents, workers and visitors?
