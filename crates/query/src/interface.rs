@@ -33,4 +33,8 @@ pub use crate::answer::notices::Notices;
 #[doc(hidden)]
 pub use crate::plan::catalog::FreeCatalog;
 #[doc(hidden)]
-pub use crate::released::{FreeTable, PeriodSources, Slice, TableMonth};
+pub use crate::released::{
+    Estimated, FreeTable, PeriodSources, Readable, Slice, TableMonth, estimates_named_in, measures,
+};
+#[doc(hidden)]
+pub use crate::schema::table_description::ESTIMATES;

@@ -10,6 +10,9 @@ mod cache;
 mod columns;
 mod combined;
 mod current;
+mod estimate_tables;
+mod estimated;
+mod estimates;
 mod free_table;
 mod levels;
 mod newest;
@@ -24,7 +27,7 @@ use std::sync::Arc;
 
 use arrow::datatypes::SchemaRef;
 use datafusion::datasource::TableProvider;
-use engine::publish::month::{joined_manifest, joined_snapshot, standing_parts};
+use engine::publish::month::{joined_snapshot, standing_parts};
 use engine::run::{Life, Notice, Partner, Places, Run, lives, notices, own_lives};
 use engine::visibility::{Sight, VisibleRelease, visible_releases};
 use jiff::civil::Date;
@@ -38,18 +41,21 @@ use reference::Geography;
 pub use self::cache::Tables;
 use self::columns::{Columns, summary};
 pub use self::current::Current;
+pub use self::estimate_tables::estimates_named_in;
+pub use self::estimated::{Estimated, measures};
+pub use self::estimates::{PublicFacts, Readable};
 use self::free_table::{Contents, Reader, levels_of};
 pub use self::free_table::{FreeTable, PeriodSources, Slice, TableMonth};
 pub use self::newest::{NewestTable, counts_its_whole_view};
 pub use self::outlook::{Outlook, Prospect, outlook};
-use self::part::{Part, share_days};
+use self::part::{Part, PartsByProduct, share_days};
 pub use self::table::{Table, Wanted};
 pub use self::twin::TwinTable;
 use crate::error::Result;
 use crate::parse::district_alias::with_districts;
 use crate::schema::dim_area::Placed;
 use crate::schema::fixed_table::Fixed;
-use crate::schema::table_description::{Described, RELEASED};
+use crate::schema::table_description::{Described, ESTIMATES, RELEASED};
 use crate::schema::table_providers::View;
 use crate::schema::view;
 
@@ -96,6 +102,7 @@ pub struct Released {
     tables: Arc<Tables>,
     /// All places, for their names.
     names: Arc<[Placed]>,
+    facts: Arc<PublicFacts>,
 }
 
 /// A release as the ledger records it.
@@ -142,6 +149,7 @@ impl Released {
         history: &History,
         partner: &Partner,
         (tables, names): (&Arc<Tables>, &Arc<[Placed]>),
+        facts: &Arc<PublicFacts>,
     ) -> Self {
         let coarse = partner.authority.is_some();
         let mut months = BTreeMap::<_, Vec<VisibleRelease<'_>>>::new();
@@ -184,12 +192,19 @@ impl Released {
             notices,
             tables: Arc::clone(tables),
             names: Arc::clone(names),
+            facts: Arc::clone(facts),
         }
     }
 
-    /// The same outside a session, without a cache.
+    /// The same outside a session, without a cache, and without what only estimates need.
     fn of_run(run: &Run<'_>, partner: &Partner) -> Result<Self> {
-        Ok(Self::of(run, &*run.history()?, partner, (&Arc::default(), &Arc::default())))
+        Ok(Self::of(
+            run,
+            &*run.history()?,
+            partner,
+            (&Arc::default(), &Arc::default()),
+            &Arc::default(),
+        ))
     }
 
     /// Restricts the releases to the products that `is_open` accepts.
@@ -220,6 +235,7 @@ impl Released {
             notices: Vec::new(),
             tables: Arc::default(),
             names: Arc::default(),
+            facts: Arc::default(),
         }
     }
 
@@ -374,6 +390,11 @@ impl Released {
     /// [`Self::warnings`] of each product that a text names.
     #[must_use]
     pub fn warnings_in(&self, sql: &str) -> Vec<String> {
+        let estimates = estimates_named_in(sql);
+        // Tables of estimates have the names of products, but none of their levels, customers or hidden cells.
+        if !estimates.is_empty() && !sql.to_ascii_lowercase().contains(RELEASED) {
+            return self.notices_behind(estimates.iter().map(|table| table.measure));
+        }
         // `daily_presence` does not name `presence`.
         let is_named =
             |it: &&String| sql.match_indices(*it).any(|(at, _)| !sql[..at].ends_with('_'));
@@ -424,18 +445,21 @@ impl Released {
             .find(|it| it.about.name == name))
     }
 
-    /// The tables of some products, in the order of [`Self::names`]; no row is read.
-    pub(super) fn free_tables(&self, is_wanted: impl Fn(&str) -> bool) -> Result<Vec<FreeTable>> {
+    fn reader(&self) -> Arc<Reader> {
         let limits = format!("{:?} {} {}", self.places, self.coarse, self.is_partner);
         let limits = blake3::hash(limits.as_bytes()).to_hex().to_string();
-        let reader = Arc::new(Reader {
+        Arc::new(Reader {
             limits,
             areas: self.places.iter().flat_map(|places| places.codes()).cloned().collect(),
             is_authority: self.coarse,
             places: Arc::clone(&self.names),
             ..Reader::default()
-        });
-        let mut tables = Vec::new();
+        })
+    }
+
+    /// The tables of some products, in the order of [`Self::names`]; no row is read.
+    pub(super) fn free_tables(&self, is_wanted: impl Fn(&str) -> bool) -> Result<Vec<FreeTable>> {
+        let (reader, mut tables) = (self.reader(), Vec::new());
         for (product, releases) in self.published.iter().filter(|(it, _)| is_wanted(it)) {
             let mut add = |name, columns, has_primary_key, contents, parts: &Arc<[Part]>| {
                 let (parts, reader) = (Arc::clone(parts), Arc::clone(&reader));
@@ -540,12 +564,25 @@ impl Released {
         let mut parts = self.current_parts(product)?;
         let is_own = is_own || parts.iter().all(|it| it.listed.is_own);
         parts.retain(|it| it.listed.is_own == is_own);
-        let months = parts.chunk_by(|one, other| one.listed.period == other.listed.period);
-        let manifests = months.filter_map(|month| {
-            joined_manifest(&month.iter().map(|it| &it.files.manifest).collect::<Vec<_>>())
-        });
-        let manifests: Vec<_> = manifests.collect();
-        Ok((!parts.is_empty()).then_some(Current { product, manifests, parts, twin: None }))
+        Ok(Current::of_parts(product, parts))
+    }
+
+    /// The current releases of some products that may be read, with those of the partner's own zones.
+    pub(super) fn readable(&self, products: &[&'static str]) -> Result<Readable> {
+        Ok(Readable::of_parts(
+            &self.open_parts(products)?,
+            &self.facts,
+            self.has_only_some_places(),
+        ))
+    }
+
+    fn open_parts(&self, products: &[&'static str]) -> Result<PartsByProduct> {
+        let open = products.iter().filter(|product| self.is_open(product));
+        open.map(|product| Ok((*product, self.current_parts(product)?))).collect()
+    }
+
+    const fn has_only_some_places(&self) -> bool {
+        self.places.is_some() || self.coarse
     }
 }
 
@@ -583,10 +620,10 @@ impl Described {
         Self { schema: RELEASED, name, summary: about, columns, comments }
     }
 
-    /// Whether the table was published, so that its rows are free to read.
+    /// Whether the table was published or is estimated from what was, so that its rows are free to read.
     #[must_use]
     pub fn is_released(&self) -> bool {
-        self.schema == RELEASED
+        [RELEASED, ESTIMATES].contains(&self.schema)
     }
 }
 

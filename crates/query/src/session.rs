@@ -8,6 +8,7 @@
 
 mod accuracy;
 pub(crate) mod answer_text;
+mod estimates;
 mod format_3;
 mod markings;
 pub(crate) mod planner;
@@ -50,8 +51,9 @@ use crate::plan::snapshot_cache::{QueryContext, SnapshotCache};
 use crate::price::explain::{self, Menu};
 use crate::price::priced_question::Planned;
 use crate::price::{Priced, Readings};
-use crate::released::{Current, Slice};
+use crate::released::{Current, Readable, Slice};
 use crate::schema::fixed_table::Fixed;
+use crate::schema::table_description::ESTIMATES;
 
 /// A query session: it decides and answers statements for one partner.
 pub struct QuerySession<'run> {
@@ -211,7 +213,8 @@ impl<'run> QuerySession<'run> {
     pub fn readable(&self) -> Result<Free> {
         let FreeCatalog { tables, views } = self.free_catalog()?;
         let listed = Slice { cells: Cells::Listed, ..Slice::default() };
-        let tables = tables.into_iter().map(|it| {
+        let released = tables.into_iter().filter(|table| table.about.schema != ESTIMATES);
+        let tables = released.map(|it| {
             let rows = it.batch(&listed, &it.about.columns)?;
             Ok((it.about, Fixed::new(rows)))
         });
@@ -222,7 +225,7 @@ impl<'run> QuerySession<'run> {
         })
     }
 
-    /// The same tables, whose rows are read when they are needed.
+    /// The same tables and those of estimates, whose rows are read when they are needed.
     ///
     /// # Errors
     /// As [`Self::readable`].
@@ -241,6 +244,17 @@ impl<'run> QuerySession<'run> {
         let products = planning::product::all().map(|it| it.name);
         let wanted = products.filter(|it| only.is_none_or(|only| only == *it));
         wanted.filter_map(|it| self.planner.released.current(it, false).transpose()).collect()
+    }
+
+    /// All that the partner may read, its own zones included, for the estimator.
+    ///
+    /// # Errors
+    /// As [`Self::current`].
+    #[doc(hidden)]
+    pub fn published(&self) -> Result<Readable> {
+        self.run.allow(&self.partner, &Use::default())?;
+        let products: Vec<&str> = planning::product::all().map(|product| product.name).collect();
+        self.planner.released.readable(&products)
     }
 
     /// The current releases of the partner's own zones, if it has any.

@@ -1,4 +1,4 @@
-//! Copies released tables into a PostgreSQL, with places on the map where it has PostGIS.
+//! Copies released tables and estimates into a PostgreSQL, with places on the map where it has PostGIS.
 
 mod address;
 mod client_certificate;
@@ -12,14 +12,14 @@ mod tls_settings;
 mod trust;
 mod watch;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::Cursor;
 
 use arrow::array::RecordBatch;
 use arrow::csv::WriterBuilder;
 use error::{Code, Error, Result};
 use futures::SinkExt;
-use query::{Cells, Described, FreeTable, Slice};
+use query::{Cells, Described, ESTIMATES, FreeTable, Slice};
 use tokio_postgres::{Client, Transaction};
 
 pub use self::address::{check_address, connect};
@@ -92,7 +92,27 @@ pub fn spelt(partner: &str) -> String {
 /// The role that reads a partner's schema.
 #[must_use]
 pub fn reader_of(schema: &str) -> Option<String> {
-    Some(format!("quorate_{}", schema.strip_prefix(EVERYTHING)?.strip_prefix('_')?))
+    let partner = schema.strip_prefix(EVERYTHING).or_else(|| schema.strip_prefix(ESTIMATES))?;
+    Some(format!("quorate_{}", partner.strip_prefix('_')?))
+}
+
+/// The schema with the estimates from a schema of released tables: `estimates_shop` for `released_shop`.
+#[doc(hidden)]
+#[must_use]
+pub fn estimates_beside(released: &str) -> String {
+    released.replacen(EVERYTHING, ESTIMATES, 1)
+}
+
+/// The schemas of the database that no copy created, and whose names begin as those of estimates do.
+///
+/// # Errors
+/// `M02` when the database refuses.
+#[doc(hidden)]
+pub async fn foreign_estimates(client: &Client) -> Result<Vec<String>> {
+    let foreign = "SELECT nspname::text FROM pg_namespace WHERE starts_with(nspname::text, $1) \
+                   AND NOT starts_with(coalesce(obj_description(oid, 'pg_namespace'), ''), $2)";
+    let foreign = client.query(foreign, &[&ESTIMATES, &MARK]).await;
+    Ok(foreign.map_err(|cause| refused(&cause))?.iter().map(|row| row.get(0)).collect())
 }
 
 /// Makes the database contain `schemas`, and removes whatever else earlier copies left there; a check changes nothing.
@@ -218,7 +238,7 @@ async fn table_into(
                     || CASE WHEN attnotnull THEN ' NOT NULL' ELSE '' END, ', ' ORDER BY attnum) FROM pg_attribute WHERE attrelid = to_regclass($1) AND attnum > 0 AND NOT attisdropped";
     let stored = work.query_one(is_there, &[&whole]).await.map_err(|it| refused(&it))?;
     // Key columns come before measures; a key is null in levels that lack its dimension.
-    let keys = columns.fields().iter().take_while(|it| it.name() != "people" && !is_drawn(it));
+    let keys = table.about.key_columns().take_while(|it| !is_drawn(it));
     let keys: Vec<&str> = keys.map(|it| it.name().as_str()).collect();
     let is_null =
         |it: &RecordBatch| it.columns().iter().take(keys.len()).any(|it| it.null_count() > 0);
@@ -340,7 +360,8 @@ async fn grant(
     (schema, whole): (&Schema, &[&Table]),
     all: &[Schema],
 ) -> Result<Option<Copied>> {
-    let readers: Vec<&str> = all.iter().filter_map(|it| it.reader.as_deref()).collect();
+    let readers: BTreeSet<&str> = all.iter().filter_map(|it| it.reader.as_deref()).collect();
+    let readers: Vec<&str> = readers.into_iter().collect();
     let name = quoted(&schema.name);
     let privileges = async || {
         let listed = "SELECT array(SELECT concat_ws(' ', o.oid, a.grantee, a.privilege_type, a.is_grantable) FROM \

@@ -12,6 +12,7 @@ use datafusion::sql::sqlparser::tokenizer::Token;
 use reference::Levels;
 
 use crate::parse::tokens::{MOST, Text, quoted, tokens};
+use crate::schema::table_description::ESTIMATES;
 
 const PLACE: &str = "present_in";
 
@@ -36,6 +37,10 @@ impl Source {
         }
         let last =
             (start..text.all.len()).step_by(2).find(|at| *text.token(at + 1) != Token::Period)?;
+        // Some tables of estimates have the name of a released one, but not its columns.
+        if last > start && text.name(last - 2).as_deref() == Some(ESTIMATES) {
+            return None;
+        }
         let name = text.name(last)?;
         let columns = columns_of(&name).filter(|_| !is_listed || text.clause(start) == "FROM")?;
         let next = last + 1 + usize::from(text.word(last + 1) == "AS");

@@ -1,4 +1,4 @@
-//! The catalog of a session: views, public lists, released tables, and their descriptions.
+//! The catalog of a session: views, public lists, released tables, estimates, and their descriptions.
 //!
 //! There are two databases. `quorate` contains only released tables and is free; `protected` adds the views, on which
 //! questions are charged. All catalog metadata is public.
@@ -19,7 +19,7 @@ use crate::refusal::carry;
 use crate::released::{FreeTable, Released, product_of};
 use crate::schema::bins::Lists;
 use crate::schema::fixed_table::Fixed;
-use crate::schema::table_description::{Described, RELEASED};
+use crate::schema::table_description::{Described, ESTIMATES, RELEASED};
 use crate::schema::table_providers::{ListTable, PublicList, View};
 use crate::schema::view::{self, ViewSpec};
 
@@ -68,6 +68,8 @@ pub fn catalog(
     let catalog = MemoryCatalogProvider::new();
     let tables = Arc::new(ReleasedSchema { released: Arc::clone(released) });
     catalog.register_schema(RELEASED, tables)?;
+    catalog
+        .register_schema(ESTIMATES, Arc::new(EstimatesSchema { released: Arc::clone(released) }))?;
     if database == Database::Protected {
         let schema = MemorySchemaProvider::new();
         for spec in view::ALL {
@@ -118,6 +120,30 @@ impl SchemaProvider for ReleasedSchema {
     }
 }
 
+/// The tables of estimates, without their rows too.
+#[derive(Debug)]
+struct EstimatesSchema {
+    released: Arc<Released>,
+}
+
+#[async_trait]
+impl SchemaProvider for EstimatesSchema {
+    fn table_names(&self) -> Vec<String> {
+        self.released.tidy_tables().map(|table| table.name.to_owned()).collect()
+    }
+
+    async fn table(&self, name: &str) -> Result<Option<Arc<dyn TableProvider>>> {
+        let table = self.released.tidy_tables().find(|table| table.name == name);
+        Ok(table.map(|table| -> Arc<dyn TableProvider> {
+            Arc::new(Fixed::new(RecordBatch::new_empty(Described::of_estimates(table).columns)))
+        }))
+    }
+
+    fn table_exist(&self, name: &str) -> bool {
+        self.released.tidy_tables().any(|table| table.name == name)
+    }
+}
+
 /// Views and public lists; any other name resolves to a released table, as on PostgreSQL's search path.
 #[derive(Debug)]
 struct SearchPath {
@@ -164,7 +190,7 @@ pub struct Free {
 
 /// [`Free`] without any row in memory.
 pub struct FreeCatalog {
-    /// Released tables and public lists.
+    /// Released tables, tables of estimates and public lists.
     pub tables: Vec<FreeTable>,
     /// Views of people.
     pub views: Vec<Described>,
@@ -217,13 +243,19 @@ pub fn views(database: Database, lists: &Lists) -> Vec<Described> {
     views.chain(PublicList::ALL.into_iter().map(of_list)).collect()
 }
 
-/// Every table: released ones, then these `views`.
+/// Every table: released ones, those of estimates, then these `views`.
 ///
 /// # Errors
 /// A wrapped fault when a release differs from what was published.
 pub fn described(views: &[Described], released: &Released) -> Result<Vec<Described>> {
     let tables = released.free_tables(|_| true).map_err(carry)?;
-    Ok(tables.into_iter().map(|it| it.about).chain(views.iter().cloned()).collect())
+    let estimates = released.tidy_tables().map(Described::of_estimates);
+    Ok(tables
+        .into_iter()
+        .map(|it| it.about)
+        .chain(estimates)
+        .chain(views.iter().cloned())
+        .collect())
 }
 
 /// The SQL name of a type.

@@ -18,7 +18,7 @@ use super::catalog::{Database, catalog};
 use crate::error::Result;
 use crate::plan::logical_plan::session_state;
 use crate::refusal::uncarry;
-use crate::released::{Released, Tables};
+use crate::released::{PublicFacts, Released, Tables};
 use crate::schema::bins::Lists;
 
 /// The snapshots and released tables that earlier statements have read.
@@ -83,6 +83,7 @@ pub struct QueryContext {
     pub(crate) lists: Lists,
     /// Those with earlier lists of sites, by the last month of each.
     pub(crate) earlier_lists: BTreeMap<Period, Lists>,
+    facts: Arc<PublicFacts>,
 }
 
 impl QueryContext {
@@ -106,7 +107,9 @@ impl QueryContext {
             (month.period, own)
         });
         let earlier_lists = earlier_lists.collect();
-        Self { snapshots: snapshots.into(), lists, earlier_lists }
+        let holidays = snapshots.values().flat_map(|month| &month.holidays).copied().collect();
+        let facts = Arc::new(PublicFacts::new(policy, holidays));
+        Self { snapshots: snapshots.into(), lists, earlier_lists, facts }
     }
 
     /// The lists that a month's rows and plans point into.
@@ -127,7 +130,8 @@ impl QueryContext {
         for own in earlier_lists.values_mut().chain([&mut lists]) {
             own.codes = own.codes.clone().with_zones(zones.clone());
         }
-        Arc::new(Self { snapshots: Arc::clone(&self.snapshots), lists, earlier_lists })
+        let (snapshots, facts) = (Arc::clone(&self.snapshots), Arc::clone(&self.facts));
+        Arc::new(Self { snapshots, lists, earlier_lists, facts })
     }
 }
 
@@ -154,7 +158,8 @@ impl SnapshotCache {
         if let Some((_, catalog)) = known.iter().find(|(seen, _)| is_own(seen)) {
             return Ok(catalog.clone());
         }
-        let released = Released::of(run, &history, partner, (&self.tables, &context.lists.places));
+        let shared = (&self.tables, &context.lists.places);
+        let released = Released::of(run, &history, partner, shared, &context.facts);
         let released = released.closed_to(|product| readable_products.contains(&product));
         let catalog = CallerCatalog::new(database, context.seen_by(partner), Arc::new(released))?;
         if known.len() == CATALOGS_MAX {

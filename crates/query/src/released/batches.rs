@@ -4,12 +4,15 @@ use std::str::FromStr;
 use std::sync::Arc;
 
 use arrow::array::{
-    ArrayRef, BooleanBuilder, Float64Builder, Int64Builder, RecordBatch, StringBuilder,
+    ArrayRef, BooleanBuilder, Date32Builder, Float64Builder, Int64Builder, RecordBatch,
+    StringBuilder,
 };
 use arrow::datatypes::{DataType, FieldRef, SchemaRef};
 use error::Code;
+use jiff::civil::Date;
 
 use crate::error::{Error, Result};
+use crate::schema::dates::EPOCH;
 
 pub(super) struct BatchBuilder {
     schema: SchemaRef,
@@ -28,6 +31,7 @@ enum Values {
     Whole(Int64Builder),
     Share(Float64Builder),
     Flag(BooleanBuilder),
+    Day(Date32Builder),
 }
 
 impl BatchBuilder {
@@ -37,6 +41,7 @@ impl BatchBuilder {
                 DataType::Int64 => Values::Whole(Int64Builder::new()),
                 DataType::Float64 => Values::Share(Float64Builder::new()),
                 DataType::Boolean => Values::Flag(BooleanBuilder::new()),
+                DataType::Date32 => Values::Day(Date32Builder::new()),
                 _ => Values::Text(StringBuilder::new()),
             };
             ColumnBuilder { values, nulls: 0 }
@@ -59,6 +64,9 @@ impl BatchBuilder {
                 Values::Whole(values) => values.append_value(parsed(text)?),
                 Values::Share(values) => values.append_value(parsed(text)?),
                 Values::Flag(values) => values.append_value(parsed(text)?),
+                Values::Day(values) => {
+                    values.append_value((parsed::<Date>(text)? - EPOCH).get_days());
+                }
             }
         }
         self.rows += 1;
@@ -73,6 +81,7 @@ impl BatchBuilder {
                 Values::Whole(values) => Arc::new(values.finish()),
                 Values::Share(values) => Arc::new(values.finish()),
                 Values::Flag(values) => Arc::new(values.finish()),
+                Values::Day(values) => Arc::new(values.finish()),
             }
         });
         self.rows = 0;
@@ -89,6 +98,7 @@ impl ColumnBuilder {
             (nulls, Values::Whole(values)) => values.append_nulls(nulls),
             (nulls, Values::Share(values)) => values.append_nulls(nulls),
             (nulls, Values::Flag(values)) => values.append_nulls(nulls),
+            (nulls, Values::Day(values)) => values.append_nulls(nulls),
         }
         &mut self.values
     }

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use arrow::datatypes::{DataType, Field, Schema};
+use engine::publish::month::joined_manifest;
 use publication::grid::Grid;
 use publication::pools::ReleasePools;
 use publication::{Manifest, Metric, Metrics, Weighted};
@@ -26,6 +27,16 @@ pub struct Current {
 }
 
 impl Current {
+    /// Of releases that are in the order of their months; `None` if there is none.
+    pub(super) fn of_parts(product: &'static str, parts: Vec<Part>) -> Option<Self> {
+        let months = parts.chunk_by(|one, other| one.listed.period == other.listed.period);
+        let manifests = months.filter_map(|month| {
+            joined_manifest(&month.iter().map(|it| &it.files.manifest).collect::<Vec<_>>())
+        });
+        let manifests: Vec<_> = manifests.collect();
+        (!parts.is_empty()).then_some(Self { product, manifests, parts, twin: None })
+    }
+
     /// The tables of a month's release, whose rows are read on demand; none if the month has no release.
     ///
     /// # Errors

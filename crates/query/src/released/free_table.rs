@@ -21,6 +21,7 @@ use super::batches::BatchBuilder;
 use super::cache::Tables;
 use super::columns::{NAME_SUFFIX, level_names};
 use super::combined;
+use super::estimates::TidyRows;
 use super::part::Part;
 use crate::error::{Error, Result};
 use crate::schema::dim_area::Placed;
@@ -30,7 +31,7 @@ use crate::schema::table_description::Described;
 /// 64 kB: what a pipe holds.
 const CSV_CHUNK: usize = 65_536;
 
-/// A released table, or a public list.
+/// A released table, a table of estimates, or a public list.
 #[derive(Clone, Debug)]
 pub struct FreeTable {
     /// Its name and columns.
@@ -52,6 +53,8 @@ pub(super) enum Contents {
     /// Weeks, quarters and years, which take the place of months.
     Combined,
     List(Fixed),
+    /// It has no parts of its own: each month is made from releases of several products.
+    Estimates(Arc<TidyRows>),
 }
 
 /// What the tables of one reader share.
@@ -134,9 +137,10 @@ impl FreeTable {
         self.parts.iter().flat_map(|part| {
             let periods = match self.contents {
                 Contents::Combined => windows(&part.files),
-                Contents::Cells | Contents::Level(_) | Contents::Metrics(_) | Contents::List(_) => {
+                Contents::Cells | Contents::Level(_) | Contents::Metrics(_) => {
                     vec![part.listed.period.clone()]
                 }
+                Contents::List(_) | Contents::Estimates(_) => Vec::new(),
             };
             periods.into_iter().map(move |period| (part, period))
         })
@@ -145,22 +149,29 @@ impl FreeTable {
     /// What each of its periods is made from; a public list has none.
     #[must_use]
     pub fn sources(&self) -> Vec<PeriodSources> {
-        let mut by_period = BTreeMap::<String, BTreeSet<&String>>::new();
+        let mut by_period = BTreeMap::<String, BTreeSet<String>>::new();
+        if let Contents::Estimates(rows) = &self.contents {
+            for month in rows.months() {
+                let parts = rows.sources(month).into_values().flatten();
+                let releases = parts.map(|part| part.files.manifest.id.clone());
+                by_period.insert(month.to_owned(), releases.collect());
+            }
+        }
         for (part, period) in self.periods() {
             let (releases, manifest) = (by_period.entry(period).or_default(), &part.files.manifest);
-            releases.insert(&manifest.id);
+            releases.insert(manifest.id.clone());
             if let (Contents::Metrics(all), Some(_), Ok(month)) =
                 (&self.contents, &manifest.series, manifest.period.parse())
             {
                 let searched =
                     Period::of(first_day_searched(month)).to_string()..=manifest.period.clone();
                 let earlier = all.iter().filter(|other| searched.contains(&other.listed.period));
-                releases.extend(earlier.map(|other| &other.files.manifest.id));
+                releases.extend(earlier.map(|other| other.files.manifest.id.clone()));
             }
         }
         let sources = by_period.into_iter().map(|(period, releases)| PeriodSources {
             period,
-            releases: releases.into_iter().cloned().collect(),
+            releases: releases.into_iter().collect(),
             areas: self.reader.areas.clone(),
             is_coarse: self.reader.is_authority,
         });
@@ -170,13 +181,20 @@ impl FreeTable {
     /// Its months; a list has one without a name.
     ///
     /// # Errors
-    /// None known.
+    /// A fault when the constants of estimates cannot be read.
     pub fn months(&self) -> Result<BTreeMap<Option<String>, TableMonth>> {
         let mut months = BTreeMap::<_, TableMonth>::new();
         if let Contents::List(list) = &self.contents {
             let month = months.entry(None).or_default();
             month.version += list.digest().map_err(unwritten)?;
             month.published = u64::try_from(list.rows().num_rows()).unwrap_or(u64::MAX);
+        }
+        if let Contents::Estimates(rows) = &self.contents {
+            for period in rows.months() {
+                let month = months.entry(Some(period.to_owned())).or_default();
+                month.version = rows.version(period)?;
+                month.published = rows.expected_rows(period);
+            }
         }
         for (Part { listed, files, .. }, period) in self.periods() {
             let month = months.entry(Some(period.clone())).or_default();
@@ -205,7 +223,8 @@ impl FreeTable {
                     files.manifest.cells_released
                 }
                 Contents::Combined => files.manifest.cells_released,
-                Contents::Metrics(_) | Contents::List(_) => files.metrics_estimate(),
+                Contents::Metrics(_) => files.metrics_estimate(),
+                Contents::List(_) | Contents::Estimates(_) => 0,
             };
         }
         let columns: Vec<&String> =
@@ -278,6 +297,7 @@ impl FreeTable {
         let (level, cells) = match &self.contents {
             Contents::Cells => (slice.level.as_deref(), slice.cells),
             Contents::List(list) => return scan_list(list.rows(), columns, take),
+            Contents::Estimates(rows) => return self.scan_estimates(rows, slice, columns, take),
             Contents::Level(level) => (Some(level.as_str()), Cells::Published),
             Contents::Metrics(_) | Contents::Combined => (None, Cells::Published),
         };
@@ -298,6 +318,21 @@ impl FreeTable {
                 part.scan_metrics(&columns, take)?;
             } else {
                 part.scan(level, cells, columns, take)?;
+            }
+        }
+        Ok(())
+    }
+
+    fn scan_estimates(
+        &self,
+        rows: &TidyRows,
+        slice: &Slice,
+        columns: &Schema,
+        take: TakeRow<'_>,
+    ) -> Result<()> {
+        for (month, TableMonth { version, .. }) in self.months()? {
+            if slice.month.is_none() || slice.month == month {
+                rows.scan(&month.unwrap_or_default(), &version, columns, take)?;
             }
         }
         Ok(())

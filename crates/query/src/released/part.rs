@@ -1,5 +1,6 @@
 //! One release with its reader's limits. SQL and pages read releases only as such parts.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use engine::publish::month::days_of;
@@ -17,6 +18,9 @@ pub(super) struct Part {
     pub files: Arc<ReleaseFiles>,
     pub sight: Sight,
 }
+
+/// The current releases of some products, each by month.
+pub(super) type PartsByProduct = BTreeMap<&'static str, Vec<Part>>;
 
 impl Part {
     /// Passes on the cells of one table, or of all, that its reader may see. A figure that is closed to the reader is NULL.

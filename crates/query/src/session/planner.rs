@@ -16,6 +16,7 @@ use datafusion::logical_expr::LogicalPlan;
 use datafusion::sql::parser::Statement;
 use engine::run::Places;
 use error::{Code, Condition};
+use estimator::tidy::TidyTable;
 use jiff::tz::TimeZone;
 use planning::plan::{Family, Marginal, PrivatePlan};
 use planning::policy::{Policy, Within};
@@ -54,7 +55,7 @@ use crate::refusal::rule::{size, unknown};
 use crate::refusal::{refuse, uncarry};
 use crate::released::{FreeTable, Released, product_of};
 use crate::schema::bins::Lists;
-use crate::schema::table_description::{Described, RELEASED};
+use crate::schema::table_description::{Described, ESTIMATES, RELEASED};
 use crate::schema::table_providers::fixed_rows;
 use crate::split::{slot, split};
 
@@ -203,12 +204,16 @@ impl<'run> Planner<'run> {
         let wrong = |cause: DataFusionError| unknown::not_understood(&cause, sql, &names);
         let computes = computes(&free);
         let free = as_postgresql(free).map_err(wrong)?;
-        let products = self.products(&free);
+        let mut products = self.products(&free);
         let sql = sql.to_owned();
         let warnings = products.iter().flat_map(|it| self.released.warnings(it, &sql));
         let paid = questions.iter().filter(|it| !it.asked.question.nothing);
         let mut notes: Vec<String> =
             warnings.chain(paid.filter_map(|it| self.for_nothing(&it.priced.plan))).collect();
+        let measures: Vec<_> = measures_of(&tables).collect();
+        notes.extend(self.released.notices_behind(measures.iter().copied()));
+        let behind = measures.iter().flat_map(|measure| self.released.products_behind(measure));
+        products.extend(behind.map(str::to_owned));
         // Questions about the same groups have the same notice; show it once.
         notes.dedup();
         let mut all = questions.iter().map(|it| &it.asked.question);
@@ -319,7 +324,11 @@ impl<'run> Planner<'run> {
     /// The tables of a statement with the rows of the released ones, which the catalog leaves out.
     pub(crate) fn with_rows(&self, tables: &[Named]) -> Result<Vec<Named>> {
         let filled = |it: &Named| {
-            let rows = self.released.table(&it.name)?.unwrap_or_else(|| it.rows.clone());
+            let rows = match it.schema.as_str() {
+                ESTIMATES => self.released.estimates(&it.name)?,
+                _ => self.released.table(&it.name)?,
+            };
+            let rows = rows.unwrap_or_else(|| it.rows.clone());
             Ok(Named { rows, ..it.clone() })
         };
         tables.iter().map(filled).collect()
@@ -442,6 +451,7 @@ impl<'run> Planner<'run> {
         let mut products = BTreeSet::new();
         let walked = free.apply_with_subqueries(|plan| {
             if let LogicalPlan::TableScan(scan) = plan
+                && scan.table_name.schema() != Some(ESTIMATES)
                 // The search path finds a released table without its schema too.
                 && (scan.table_name.schema().unwrap_or(default) == RELEASED
                     || planning::product::named(product_of(scan.table_name.table())).is_ok()
@@ -477,6 +487,7 @@ impl<'run> Planner<'run> {
     pub(crate) fn free(&self) -> Result<FreeCatalog> {
         let (mut tables, mut views) =
             (self.released.free_tables(|it| self.released.is_open(it))?, Vec::new());
+        tables.extend(self.released.estimate_tables()?);
         for about in self.views() {
             match catalog::list(&about.name, &self.context.lists)
                 .map_err(|cause| uncarry(&cause))?
@@ -513,6 +524,12 @@ impl<'run> Planner<'run> {
     }
 }
 
+/// The measures of the tables of estimates among those that a statement names.
+fn measures_of(tables: &[Named]) -> impl Iterator<Item = &'static estimator::Measure> {
+    let of_estimates = tables.iter().filter(|table| table.schema == ESTIMATES);
+    of_estimates.filter_map(|table| Some(TidyTable::named(&table.name)?.measure))
+}
+
 impl Decision {
     /// How many rows of stored answers it holds in memory.
     #[doc(hidden)]
@@ -547,7 +564,7 @@ impl Decision {
         self.explain || self.paid_questions().next().is_none()
     }
 
-    /// The products whose released tables it reads.
+    /// The products whose released tables or estimates it reads.
     #[must_use]
     pub const fn products(&self) -> &BTreeSet<String> {
         &self.products

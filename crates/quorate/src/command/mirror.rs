@@ -1,6 +1,7 @@
 //! `quorate mirror`: what was published, in a PostgreSQL of the operator's own.
 //!
-//! `released` has everything, and each partner a schema with what its agreement lets it read. A run is one transaction: whoever
+//! `released` has everything, and each partner a schema with what its agreement lets it read; `estimates` stands beside each.
+//! A run is one transaction: whoever
 //! reads sees the tables of before or those of now. Nothing there can charge, and nothing leads from there to people.
 
 use std::collections::BTreeSet;
@@ -11,11 +12,11 @@ use engine::run::{Partner, Party, Program, Run, agreements};
 use error::{Code, Error, Result};
 use formats::{Level, drawn, geometry_type};
 use planning::policy::Policy;
-use query::{Database, QuerySession, SnapshotCache};
+use query::{Database, ESTIMATES, FreeTable, QuerySession, SnapshotCache};
 use serde_json::json;
 use server::mirror::{
-    Copied, EVERYTHING, RowSources, Schema, State, Table, connect, copy_from, pause_watch, places,
-    reader_of, recall_from, spelt,
+    Copied, EVERYTHING, RowSources, Schema, State, Table, connect, copy_from, estimates_beside,
+    foreign_estimates, pause_watch, places, reader_of, recall_from, spelt,
 };
 use vault::Vault;
 use vault::instance::Instance;
@@ -118,11 +119,21 @@ pub fn update(
     // Access ends first: a copy takes minutes, may fail, and ends no session.
     let recalled = if is_check { Ok(0) } else { recall_from(run.instance, address) };
     let mut sources = RowSources::new();
-    let (schemas, left_out) = schemas(run, &mut sources)?;
+    let (mut schemas, left_out) = schemas(run, &mut sources)?;
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
     let runtime = runtime.map_err(|cause| Error::fault_from(Code::F06, cause))?;
     let copied = runtime.block_on(async {
         let mut client = connect(address).await?;
+        // A database that has its own schema of that name still gets its released tables.
+        for name in foreign_estimates(&client).await? {
+            if sources.remove(&name).is_some() {
+                schemas.retain(|schema| schema.name != name);
+                Output::note(&format!(
+                    "some estimates are left out, because the database has a schema {name} that \
+                     Quorate did not create; rename it to get them"
+                ));
+            }
+        }
         copy_from(&mut client, &schemas, &sources, is_check).await
     })?;
     if !is_check {
@@ -137,16 +148,19 @@ pub fn update(
 /// One invalid agreement does not stop the run: withdrawn releases must leave the copy.
 fn schemas(run: &Run<'_>, sources: &mut RowSources) -> Result<(Vec<Schema>, Option<Error>)> {
     let (instance, policy, cache) = (run.instance, run.policy, SnapshotCache::default());
-    let mut tables = |schema: &str, partner: Partner| -> Result<Vec<Table>> {
+    let mut schemas_of = |name: String, partner: Partner| -> Result<Vec<Schema>> {
         let session = QuerySession::open(run, &cache, (Database::Released, None), partner)?;
-        let readable = session.free_catalog()?.tables;
-        let tables =
-            readable.iter().map(|it| Table { about: it.about.clone(), rows: Vec::new() }).collect();
-        let by_name = readable.into_iter().map(|it| (it.about.name.clone(), it));
-        sources.insert(schema.to_owned(), by_name.collect());
-        Ok(tables)
+        let readable = session.free_catalog()?.tables.into_iter();
+        let (estimates, released): (Vec<_>, Vec<_>) =
+            readable.partition(|table| table.about.schema == ESTIMATES);
+        let beside = estimates_beside(&name);
+        let mut schemas = vec![schema_with(name, released, sources)];
+        if !estimates.is_empty() {
+            schemas.push(schema_with(beside, estimates, sources));
+        }
+        Ok(schemas)
     };
-    let mut all = match tables(EVERYTHING, Partner::operator()) {
+    let mut schemas = match schemas_of(EVERYTHING.to_owned(), Partner::operator()) {
         // A freeze empties the copy.
         Err(cause) if cause.code() == Code::P14 => return Ok((Vec::new(), Some(cause))),
         all => all?,
@@ -155,20 +169,18 @@ fn schemas(run: &Run<'_>, sources: &mut RowSources) -> Result<(Vec<Schema>, Opti
     for (level, name) in [(Level::Sector, "sector"), (Level::District, "district")] {
         let Some(kind) = geometry_type(level) else { continue };
         let table = places(&geography.levels().own(name), kind, &drawn(&geography, level));
-        all.push(table.map_err(|cause| Error::fault_from(Code::F20, cause))?);
+        schemas[0].tables.push(table.map_err(|cause| Error::fault_from(Code::F20, cause))?);
     }
-    let mut schemas = vec![Schema { name: EVERYTHING.to_owned(), reader: None, tables: all }];
     let today = instance.zone().to_datetime(jiff::Timestamp::now()).date();
     let mut left_out = None;
     for checked in agreements(instance, policy)? {
         let schema = checked.agreement.and_then(|agreement| {
             if agreement.expires < today {
-                return Ok(None);
+                return Ok(Vec::new());
             }
             let name = format!("{EVERYTHING}_{}", spelt(agreement.partner.as_str()));
             let party = Party::buyer(agreement.partner);
-            let tables = tables(&name, Partner::of(instance, policy, party)?)?;
-            Ok(Some(Schema { reader: reader_of(&name), name, tables }))
+            schemas_of(name, Partner::of(instance, policy, party)?)
         });
         match schema {
             Ok(schema) => schemas.extend(schema),
@@ -183,4 +195,13 @@ fn schemas(run: &Run<'_>, sources: &mut RowSources) -> Result<(Vec<Schema>, Opti
         }
         None => Ok((schemas, left_out)),
     }
+}
+
+/// A schema of tables whose rows are read from `sources` when their turn comes.
+fn schema_with(name: String, readable: Vec<FreeTable>, sources: &mut RowSources) -> Schema {
+    let unread = |table: &FreeTable| Table { about: table.about.clone(), rows: Vec::new() };
+    let tables = readable.iter().map(unread).collect();
+    let by_name = readable.into_iter().map(|table| (table.about.name.clone(), table));
+    sources.insert(name.clone(), by_name.collect());
+    Schema { reader: reader_of(&name), name, tables }
 }

@@ -14,7 +14,7 @@ use access::{Accounts, Agreement, Agreements, Use, User};
 use engine::run::{Frozen, Partner, of_access, read_ledger};
 use engine::visibility::{has_areas, releases_under, visible_releases};
 use error::{Code, Error, Result};
-use query::{PeriodSources, product_of};
+use query::{ESTIMATES, PeriodSources, product_of};
 use tokio_postgres::{Client, Transaction};
 use vault::Vault;
 use vault::clock::{Clock, SystemClock};
@@ -153,6 +153,13 @@ impl WrittenTable {
     fn has(&self, column: &str) -> bool {
         self.columns.iter().any(|it| it == column)
     }
+
+    /// The periods that were made from any other release than the `visible` ones.
+    fn stale_periods(&self, visible: &[String]) -> Vec<&String> {
+        let is_stale =
+            |sources: &&PeriodSources| sources.releases.iter().any(|id| !visible.contains(id));
+        self.sources.iter().filter(is_stale).map(|sources| &sources.period).collect()
+    }
 }
 
 /// The tables of one schema, by product; a table of places counts as a product of its own.
@@ -188,12 +195,21 @@ async fn take_out(
             vec![step(client, async |work| identify(work, &schema).await.map(|()| 0)).await];
         // One transaction wrote all tables of a schema, for the same places.
         let written_for = products.values().flatten().find_map(|table| table.sources.first());
-        if let Some(open) = open.get(&schema)
+        let partner_of_estimates = schema.strip_prefix(ESTIMATES);
+        // Estimates stay as long as the releases beside them do.
+        let released = partner_of_estimates
+            .map_or_else(|| schema.clone(), |partner| format!("{EVERYTHING}{partner}"));
+        if let Some(open) = open.get(&released)
             && written_for.is_none_or(|written| open.has_places(instance, written))
         {
             for (product, tables) in &products {
-                if planning::product::named(product).is_ok() {
-                    let visible = &open.releases;
+                let visible = &open.releases;
+                if partner_of_estimates.is_some() {
+                    done.push(
+                        step(client, async |work| keep_estimates(work, tables, visible).await)
+                            .await,
+                    );
+                } else if planning::product::named(product).is_ok() {
                     done.push(
                         step(client, async |work| keep_only(work, product, tables, visible).await)
                             .await,
@@ -227,6 +243,27 @@ async fn step(
     work.commit().await.map(|()| rows).map_err(|it| refused(&it))
 }
 
+/// Deletes the months of estimates that were made from any other release than the `visible` ones.
+///
+/// A row's `release` names only one of them: it also rests on the month before, and on other products.
+async fn keep_estimates(
+    work: &Transaction<'_>,
+    tables: &[WrittenTable],
+    visible: &[String],
+) -> Result<u64> {
+    let mut deleted = 0;
+    for table in tables {
+        let stale = table.stale_periods(visible);
+        if table.sources.is_empty() {
+            deleted += empty(work, &table.name).await?;
+        } else if !stale.is_empty() {
+            let delete = format!("DELETE FROM {} WHERE period = ANY ($1)", table.name);
+            deleted += work.execute(&delete, &[&stale]).await.map_err(|cause| refused(&cause))?;
+        }
+    }
+    Ok(deleted)
+}
+
 /// Deletes from all tables of one product the rows that were made from any other release than the `visible` ones.
 async fn keep_only(
     work: &Transaction<'_>,
@@ -242,10 +279,7 @@ async fn keep_only(
     }
     let has_lost_release = deleted > 0;
     for table in tables.iter().filter(|table| !table.has("release")) {
-        let is_stale =
-            |sources: &&PeriodSources| sources.releases.iter().any(|id| !visible.contains(id));
-        let stale: Vec<&String> =
-            table.sources.iter().filter(is_stale).map(|sources| &sources.period).collect();
+        let stale = table.stale_periods(visible);
         if table.sources.is_empty() && has_lost_release {
             // Without a record, any of its rows may come from any release.
             deleted += empty(work, &table.name).await?;

@@ -8,11 +8,13 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use error::{Code, Error, Result};
-use query::{Database, Described, FreeCatalog, FreeTable, PROTECTED, RELEASED, Released, sql_type};
+use query::{
+    Database, Described, ESTIMATES, FreeCatalog, FreeTable, PROTECTED, RELEASED, Released, sql_type,
+};
 use tokio_postgres::{Client, Config, Error as DatabaseError, NoTls};
 
 use super::feed::Feed;
-use super::table::{Layout, PrivateTable, STREAMS};
+use super::table::{Layout, PrivateTable, STREAMS, feed_name};
 use crate::agreed::Agreed;
 use crate::keeper::OWNER;
 use crate::mirror::{literal, quoted};
@@ -93,8 +95,11 @@ pub(super) fn failed(cause: DatabaseError) -> Error {
 
 impl PrivateDatabase {
     pub async fn new(client: Client, folder: &Path, database: Database) -> Result<Self> {
-        let schemas: &[&str] =
-            if database == Database::Protected { &[RELEASED, PROTECTED] } else { &[RELEASED] };
+        let schemas: &[&str] = if database == Database::Protected {
+            &[RELEASED, ESTIMATES, PROTECTED]
+        } else {
+            &[RELEASED, ESTIMATES]
+        };
         let mut sql = "REVOKE CREATE ON SCHEMA public FROM PUBLIC;".to_owned();
         for schema in schemas {
             sql += &format!(
@@ -172,8 +177,10 @@ impl PrivateDatabase {
 
     /// Gives it these tables and no others; false if the reading session holds one that has to go.
     async fn update(&mut self, sources: Vec<FreeTable>, reading: &Reading) -> Result<bool> {
-        let sources: BTreeMap<_, _> =
-            sources.into_iter().map(|it| (it.about.name.clone(), Arc::new(it))).collect();
+        let sources: BTreeMap<_, _> = sources
+            .into_iter()
+            .map(|it| (feed_name(it.about.schema, &it.about.name), Arc::new(it)))
+            .collect();
         self.feed.offer(sources.clone());
         let is_complete = self.drop_outdated(&sources, reading).await?;
         let (mut tables, mut sql) = (self.tables.clone(), String::new());

@@ -13,7 +13,7 @@ use std::time::Instant;
 
 use arrow::datatypes::SchemaRef;
 use error::Result;
-use query::{FreeTable, Slice, sql_type};
+use query::{ESTIMATES, FreeTable, Slice, sql_type};
 
 use super::feed::{Feed, Stream};
 use crate::mirror::{literal, quoted};
@@ -41,10 +41,13 @@ pub(super) enum Layout {
 /// A table as it is in the database.
 #[derive(Clone, Debug)]
 pub(super) struct PrivateTable {
+    /// Its name in the feed.
     name: String,
     /// With its schema, and quoted.
     pub sql_name: String,
     columns: SchemaRef,
+    /// The columns before its figures, quoted and separated by commas.
+    key_columns: String,
     has_primary_key: bool,
     pub layout: Layout,
     /// How many statements have named it, and when the last did.
@@ -70,10 +73,12 @@ impl PrivateTable {
     /// A new table, whose statements are appended to `sql`. Unless it is one stream, [`Self::refresh`] must follow.
     pub fn create(source: &FreeTable, layout: Layout, feed: &Feed, sql: &mut String) -> Self {
         let about = &source.about;
+        let keys: Vec<String> = about.key_columns().map(|key| quoted(key.name())).collect();
         let mut table = Self {
-            name: about.name.clone(),
+            name: feed_name(about.schema, &about.name),
             sql_name: format!("{}.{}", quoted(about.schema), quoted(&about.name)),
             columns: Arc::clone(&about.columns),
+            key_columns: keys.join(", "),
             has_primary_key: source.has_primary_key,
             layout,
             statements: 0,
@@ -91,7 +96,7 @@ impl PrivateTable {
             "CREATE TABLE {} ({}, {key} ({}));",
             table.sql_name,
             columns.join(", "),
-            table.key_columns()
+            table.key_columns
         );
         // Thousands of COMMENT statements would double the time of a first connection.
         let comments: Vec<String> =
@@ -162,7 +167,7 @@ impl PrivateTable {
             condition(slice),
             self.sql_name,
             feed.program(number),
-            self.key_columns(),
+            self.key_columns,
             analyse(&copy)
         )
     }
@@ -238,12 +243,6 @@ impl PrivateTable {
         self.streams.iter().filter(move |(slice, _)| is_copied(slice)).map(|(_, number)| *number)
     }
 
-    /// The columns before its figures.
-    fn key_columns(&self) -> String {
-        let keys = self.columns.fields().iter().take_while(|it| it.name() != "people");
-        keys.map(|it| quoted(it.name())).collect::<Vec<_>>().join(", ")
-    }
-
     fn stream(&self, slice: Slice) -> Stream {
         Stream { table: self.name.clone(), columns: Arc::clone(&self.columns), slice }
     }
@@ -287,6 +286,11 @@ impl PrivateTable {
         }
         sql
     }
+}
+
+/// What the feed calls a table. Those of estimates keep their schema, since some have the name of a released table.
+pub(super) fn feed_name(schema: &str, table: &str) -> String {
+    if schema == ESTIMATES { format!("{schema}.{table}") } else { table.to_owned() }
 }
 
 /// Renews a table's statistics. `ANALYZE` alone keeps those of an empty table, and they quote its former rows.

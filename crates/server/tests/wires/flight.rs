@@ -250,7 +250,8 @@ fn released_tables_are_flights() {
             all.iter().map(|it| it.flight_descriptor.clone().unwrap().path.join(".")).collect();
         let whole: Vec<_> =
             paths.iter().filter(|it| !it.starts_with("released.residents__")).collect();
-        assert_eq!(whole, ["released.residents", "released.residents_all"]);
+        let estimates = ["estimates.residents", "estimates.residents_by_group"];
+        assert_eq!(whole, [["released.residents", "released.residents_all"], estimates].concat());
         let columns = all[0].clone().try_decode_schema().unwrap();
         let descriptor = all[0].flight_descriptor.clone().unwrap();
         assert_eq!(client.get_schema(descriptor).await.unwrap(), columns);

@@ -22,6 +22,8 @@ const PUBLIC: [&str; 8] = [
     "/transparency",
 ];
 
+const SCHEMAS: [&str; 2] = ["released", "estimates"];
+
 /// What precedes the token of a form, which is new on every page.
 const TOKEN: &str = "name=\"token\" value=\"";
 
@@ -32,6 +34,9 @@ pub fn tables(schema: &str, ask: impl Fn(&str) -> String) -> Seen {
          FROM information_schema.tables WHERE table_schema = '{schema}'"
     ));
     let mut seen = Seen::new();
+    if select.is_empty() {
+        return seen;
+    }
     let rows = ask(&format!("{select} ORDER BY 1, 2"));
     assert!(!rows.contains("ERROR"), "{rows}");
     for (table, row) in rows.lines().filter_map(|line| line.split_once('|')) {
@@ -41,7 +46,8 @@ pub fn tables(schema: &str, ask: impl Fn(&str) -> String) -> Seen {
 }
 
 pub fn mirrored(town: &Town, partner: &str) -> Seen {
-    tables(&format!("released_{partner}"), |sql| town.mirror.ask(sql))
+    let schemas = SCHEMAS.map(|schema| format!("{schema}_{partner}"));
+    schemas.iter().flat_map(|schema| tables(schema, |sql| town.mirror.ask(sql))).collect()
 }
 
 /// A partner's user, signed in to the portal.
@@ -88,7 +94,9 @@ impl<'server> Visitor<'server> {
 
     pub fn everything(&mut self, town: &Town) -> Seen {
         let mut seen = mirrored(town, self.name);
-        seen.extend(tables("released", |sql| self.serving.ask(self.name, sql)));
+        for schema in SCHEMAS {
+            seen.extend(tables(schema, |sql| self.serving.ask(self.name, sql)));
+        }
         let mut waiting: VecDeque<String> =
             ["/products", "/flows", "/place?code=LU1", "/place?code=LU3", "/place?code=LU7"]
                 .map(str::to_owned)

@@ -7,11 +7,11 @@ use std::sync::Arc;
 use std::time::Instant;
 
 use error::Result;
-use query::{FreeTable, Slice, TableMonth};
+use query::{ESTIMATES, FreeTable, Slice, TableMonth, estimates_named_in};
 
 use super::{PrivateDatabase, failed};
 use crate::postmasters::access::{Access, accesses};
-use crate::postmasters::table::{Layout, PrivateTable, ROWS_OF_A_COPY_MIN};
+use crate::postmasters::table::{Layout, PrivateTable, ROWS_OF_A_COPY_MIN, feed_name};
 
 /// A table of so many rows is copied in under a second.
 const SMALL_TABLE_ROWS: u64 = 50_000;
@@ -49,9 +49,7 @@ struct Candidate {
 impl PrivateDatabase {
     /// Gives the tables that a text names the layout that suits it, and says why the text must fail if it must.
     pub async fn prepare(&mut self, text: &str) -> Result<Option<String>> {
-        let named =
-            accesses(text, &|name| self.feed.table(name).map(|it| Arc::clone(&it.about.columns)));
-        for (name, access) in named {
+        for (name, access) in self.accesses_in(text) {
             self.lay_out_for(&name, access).await?;
             if access == Access::Sample
                 && self.tables.get(&name).is_some_and(|it| it.layout != Layout::Copied)
@@ -63,6 +61,28 @@ impl PrivateDatabase {
             }
         }
         Ok(None)
+    }
+
+    /// How a text reads the tables that it names, by their names in the feed.
+    fn accesses_in(&self, text: &str) -> BTreeMap<String, Access> {
+        let columns_of =
+            |name: &str| self.feed.table(name).map(|table| Arc::clone(&table.about.columns));
+        let mut named = accesses(text, &columns_of);
+        // A word such as `visits` is mostly a column, and a table's layout may compute all its estimates. So a table of
+        // estimates must be named with its schema, unless it may be sampled through the search path.
+        let qualified = estimates_named_in(text);
+        let has_sample = text.to_ascii_lowercase().contains("tablesample");
+        if qualified.is_empty() && !has_sample {
+            return named;
+        }
+        let estimates = accesses(text, &|name| {
+            let is_meant = qualified.iter().any(|table| table.name == name)
+                || has_sample && !named.contains_key(name);
+            is_meant.then(|| columns_of(&feed_name(ESTIMATES, name))).flatten()
+        });
+        let estimates = estimates.into_iter();
+        named.extend(estimates.map(|(name, access)| (feed_name(ESTIMATES, &name), access)));
+        named
     }
 
     /// Replaces the streams that earlier statements have read often by copies.

@@ -1,0 +1,57 @@
+//! Answers a request for estimates. It passes the gate as a read of released tables does, and costs nothing.
+
+use engine::run::{Places, Use};
+use error::Code;
+use estimator::{Estimator, Request};
+use publication::dimension::Dimension;
+
+use super::QuerySession;
+use crate::error::{Error, Result};
+use crate::released::Estimated;
+
+impl QuerySession<'_> {
+    /// The estimates for fields such as `measure=visits` and `place=LU1`.
+    ///
+    /// # Errors
+    /// `I52` for a request that is wrong, or that no published table answers; `A…` as [`engine::run::Run::allow`], and
+    /// `A07` for places outside the agreement; a fault when a release differs from what was published.
+    #[doc(hidden)]
+    pub fn estimate(&self, fields: &[(String, String)]) -> Result<Estimated> {
+        self.run.allow(&self.partner, &Use::default())?;
+        let request = Request::from_fields(fields, &self.run.policy.geography)?;
+        let released = &self.planner.released;
+        let products = released.products_behind(request.measure);
+        self.run.allow(&self.partner, &Use { products: &products, ..Use::default() })?;
+        if let Some(places) = &self.partner.places {
+            check_places(&request, places)?;
+        }
+        let (readable, notices) =
+            (released.readable(&products)?, released.notices_behind([request.measure]));
+        Estimated::of(&Estimator::new(&readable)?, &request, notices)
+    }
+}
+
+/// Refuses a request for other places: their rows are absent, which must not read as if few people were there.
+///
+/// A row is the reader's if any one of its places is, as is a flow with one end in the agreement.
+fn check_places(request: &Request, places: &Places) -> Result<()> {
+    let is_place = |key: Dimension| key.level().is_some() || key.is_zone();
+    let named: Vec<_> = request.filters.iter().filter(|filter| is_place(filter.key)).collect();
+    // The releases of a partner's own zones have passed its limits already.
+    let names_own_places = named.iter().any(|filter| {
+        filter.key.is_zone() || filter.labels.iter().all(|label| places.hold(filter.key, label))
+    });
+    let has_open_end = request
+        .by
+        .iter()
+        .any(|key| is_place(*key) && named.iter().all(|filter| filter.key != *key));
+    if named.is_empty() || names_own_places || has_open_end {
+        return Ok(());
+    }
+    Err(Error::policy(
+        Code::A07,
+        "the agreement is limited to certain places, and the request is not",
+    )
+    .allowed(format!("the places {}", places.codes().join(", ")))
+    .remedy("name places inside these, or make `place` a breakdown"))
+}
