@@ -11,6 +11,7 @@ pub mod custody;
 pub mod decide;
 pub mod demo;
 pub mod doctor;
+pub mod estimate;
 pub mod event;
 pub mod exclusions;
 pub mod fit;

@@ -87,6 +87,8 @@ enum Command {
     Release(command::release::Release),
     /// Run SQL, or open a prompt: questions are charged, released tables are free.
     Query(command::query::Query),
+    /// Estimate a measure from the published figures, with its range; free.
+    Estimate(command::estimate::Estimate),
     /// Estimate an event's attendance, build-up, origins and ages; charged as questions.
     Event(command::event::Event),
     /// Serve the portal, and partners' queries over PostgreSQL, Flight SQL and HTTP.
@@ -256,6 +258,7 @@ fn main() -> ExitCode {
         },
         Command::Release(release) => release.run(&folder, &output),
         Command::Query(query) => query.run(&folder, &output),
+        Command::Estimate(estimate) => estimate.run(&folder, &output),
         Command::Event(event) => event.run(&folder, &output),
         Command::Serve(serve) => serve.run(&folder, &output),
         Command::Mirror(mirror) => mirror.run(&folder, &output),

@@ -27,6 +27,8 @@ mod copies;
 mod database;
 #[path = "postgresql/differential.rs"]
 mod differential;
+#[path = "postgresql/estimates.rs"]
+mod estimates;
 #[path = "postgresql/hidden_cells.rs"]
 mod hidden_cells;
 #[path = "postgresql/limits.rs"]

@@ -1,9 +1,10 @@
-//! HTTP: statements, tables, releases and their files; health and metrics; the API description.
+//! HTTP: statements, estimates, tables, releases and their files; health and metrics; the API description.
 //!
 //! Source: interfaces §10; governance §7; OpenAPI 3.1; RFC 7617, RFC 6750, RFC 9457.
 
 mod answer;
 mod desk;
+mod estimate;
 mod login;
 mod origin;
 mod written;
@@ -84,6 +85,7 @@ struct Description;
 fn described() -> (Router<&'static Service>, utoipa::openapi::OpenApi) {
     OpenApiRouter::with_openapi(Description::openapi())
         .routes(routes!(query))
+        .routes(routes!(estimate::estimate))
         .routes(routes!(tables))
         .routes(routes!(releases))
         .routes(routes!(release_file))

@@ -9,6 +9,7 @@
 mod answer;
 mod browser;
 mod desk;
+mod estimate;
 mod health;
 mod idle;
 mod login;

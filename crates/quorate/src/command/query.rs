@@ -67,16 +67,7 @@ impl Query {
             ..Run::new(&instance, &policy, Program { name: PROGRAM, digest: &code_hash })?
         };
         let database = if self.released { Database::Released } else { Database::Protected };
-        let partner = match &self.partner {
-            None => Partner::operator(),
-            Some(name) => {
-                let (role, partner) = (Role::Analyst, Name::new(name).map_err(of_access)?);
-                let (purpose, partner) = (self.purpose.clone(), Some(partner));
-                let party =
-                    Party { role, partner, purpose, questions: policy.approval == Approval::None };
-                Partner::of(&instance, &policy, party)?
-            }
-        };
+        let partner = acting_for(&run, self.partner.as_deref(), &self.purpose)?;
         let mut session =
             QuerySession::open(&run, &SnapshotCache::default(), (database, period), partner)?;
         session.fresh = self.fresh;
@@ -94,4 +85,16 @@ impl Query {
         }
         if self.csv { Output::raw(&reply.text) } else { output.result(&reply.value, || reply.text) }
     }
+}
+
+/// An analyst of the partner that `--as` names, or else the operator.
+pub fn acting_for(run: &Run<'_>, partner: Option<&str>, purpose: &str) -> Result<Partner> {
+    let Some(name) = partner else { return Ok(Partner::operator()) };
+    let party = Party {
+        role: Role::Analyst,
+        partner: Some(Name::new(name).map_err(of_access)?),
+        purpose: purpose.to_owned(),
+        questions: run.policy.approval == Approval::None,
+    };
+    Partner::of(run.instance, run.policy, party)
 }

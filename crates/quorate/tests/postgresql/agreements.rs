@@ -1,5 +1,7 @@
 //! A partner reads nothing outside its agreement, and nothing after its access has ended.
 
+#[path = "agreements/estimates.rs"]
+mod estimates;
 #[path = "agreements/seen.rs"]
 mod seen;
 #[path = "agreements/town.rs"]

@@ -249,6 +249,11 @@ impl Problem {
         Self { status: StatusCode::NOT_FOUND, told: json!({ "what": what }) }
     }
 
+    /// A request that is wrong in a way that the client may be told in full.
+    pub(super) fn wrong_request(cause: &Error) -> Self {
+        Self { status: StatusCode::BAD_REQUEST, told: cause.to_json()["error"].take() }
+    }
+
     /// Its status.
     #[must_use]
     pub const fn status(&self) -> StatusCode {

@@ -164,7 +164,9 @@ fn the_service_describes_itself_offline() {
     let serving = Serving::new();
     let told = request(serving.http, "GET /openapi.json HTTP/1.1\r\n", b"");
     let told: Value = serde_json::from_slice(&told.body).unwrap();
-    for path in ["/v1/query", "/v1/tables", "/v1/releases", "/v1/releases/{id}/{file}"] {
+    for path in
+        ["/v1/query", "/v1/estimate", "/v1/tables", "/v1/releases", "/v1/releases/{id}/{file}"]
+    {
         assert!(told["paths"][path].is_object(), "{path}");
     }
     let tables = request(

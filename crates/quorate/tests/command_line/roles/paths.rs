@@ -113,6 +113,7 @@ const ENDPOINTS: &[(&str, Route, Need)] = &[
     ("/readyz", Route::Http("/readyz"), Nothing),
     ("/metrics", Route::Http("/metrics"), Health),
     ("/v1/tables", Route::Http("/v1/tables"), Catalog),
+    ("/v1/estimate", Route::Http("/v1/estimate?measure=residents&by=place"), Table),
     ("/v1/notices", Route::Http("/v1/notices"), Reader),
     ("/v1/releases", Route::Http("/v1/releases"), Files),
     ("/v1/releases/{id}/{file}", Route::Http("/v1/releases/@0/data.csv"), File(0)),
@@ -124,6 +125,7 @@ const ENDPOINTS: &[(&str, Route, Need)] = &[
 
 const STATEMENTS: &[(&str, Need)] = &[
     ("SELECT max(people) AS n FROM released.residents", Table),
+    ("SELECT max(residents) AS n FROM estimates.residents", Table),
     ("SELECT COUNT(DISTINCT subscriber_id) AS n FROM subscriber", Question),
     ("SELECT subscriber_id FROM subscriber", Never),
     ("SELECT * FROM presence", Never),
@@ -138,6 +140,8 @@ const COMMANDS: &[(&str, Need)] = &[
 /// The other commands that act for somebody: statements and decisions, which the model has, and changes of accounts.
 const ELSEWHERE: &[&str] = &[
     "query",
+    // It acts as `query` does, and passes the gate of `/v1/estimate`.
+    "estimate",
     "agreement approve",
     "policy approve",
     "release approve",

@@ -1,0 +1,150 @@
+//! `quorate estimate`: one measure from the published figures, with its range.
+
+use std::path::Path;
+
+use clap::Args;
+use engine::run::{Program, Run};
+use error::Result;
+use planning::policy::Policy;
+use query::{Answer, Database, Estimated, QuerySession, SnapshotCache};
+use serde_json::{Value, json};
+use vault::instance::Instance;
+
+use crate::command::query::acting_for;
+use crate::command::{PROGRAM, code_hash, waiting};
+use crate::output::Output;
+
+/// Estimate a measure from the published figures, with its range; nothing is charged.
+#[derive(Args)]
+pub struct Estimate {
+    /// What to estimate, e.g. visits; without any argument, the measures are listed.
+    measure: Option<String>,
+    /// The codes of places of one level, or own zones, separated by commas.
+    #[arg(long, value_name = "PLACES", requires = "measure")]
+    place: Vec<String>,
+    /// The places in which trips end, or commuters work.
+    #[arg(long, value_name = "PLACES", requires = "measure")]
+    to: Vec<String>,
+    /// The domains of listed sites.
+    #[arg(long, value_name = "SITES", requires = "measure")]
+    site: Vec<String>,
+    /// A month, a week, a date or a span: 2026-10, 2026-W41, 2026-10-07 or 2026-10-05..2026-10-11. By default, the newest month.
+    #[arg(long, value_name = "PERIOD", requires = "measure")]
+    period: Option<String>,
+    /// Breakdowns: place, to, or keys such as day and hour.
+    #[arg(long, value_name = "KEYS", requires = "measure")]
+    by: Vec<String>,
+    /// count, which is the default; share, of the last breakdown; or index, where 100 is as among everybody.
+    #[arg(long, value_name = "FORM", requires = "measure")]
+    form: Option<String>,
+    /// What to compare with: `before`, `year_before`, a period, or another place or site.
+    #[arg(long, value_name = "OTHER", requires = "measure")]
+    against: Option<String>,
+    /// Whom to count: adults, which is the default wherever a release has weights, or customers.
+    #[arg(long, value_name = "BASIS", requires = "measure")]
+    basis: Option<String>,
+    /// Confine it to labels of any other key, e.g. hour=13; may be repeated.
+    #[arg(long = "where", value_name = "KEY=LABEL", value_parser = condition, requires = "measure")]
+    conditions: Vec<Condition>,
+    /// Read as an analyst of this partner, so that its agreement applies. By default, the operator reads for itself.
+    #[arg(long = "as", value_name = "PARTNER", requires = "measure")]
+    partner: Option<String>,
+    /// The purpose: one of those in the partner's agreement.
+    #[arg(long, value_name = "PURPOSE", default_value = "", requires = "partner")]
+    purpose: String,
+    /// Print the estimates as CSV.
+    #[arg(long, requires = "measure")]
+    csv: bool,
+}
+
+#[derive(Clone)]
+struct Condition {
+    key: String,
+    labels: String,
+}
+
+fn condition(text: &str) -> std::result::Result<Condition, &'static str> {
+    let (key, labels) = text
+        .split_once('=')
+        .filter(|(key, labels)| !key.is_empty() && !labels.is_empty())
+        .ok_or("write a key and its label, as in hour=13")?;
+    Ok(Condition { key: key.to_owned(), labels: labels.to_owned() })
+}
+
+impl Estimate {
+    pub fn run(self, folder: &Path, output: &Output) -> Result<()> {
+        if self.measure.is_none() {
+            return list_measures(output);
+        }
+        let instance = Instance::open(folder)?;
+        let (policy, code_hash) = (Policy::read(&instance)?, code_hash()?);
+        let run = Run {
+            waiting: &waiting,
+            ..Run::new(&instance, &policy, Program { name: PROGRAM, digest: &code_hash })?
+        };
+        let partner = acting_for(&run, self.partner.as_deref(), &self.purpose)?;
+        let cache = SnapshotCache::default();
+        let session = QuerySession::open(&run, &cache, (Database::Released, None), partner)?;
+        let Estimated { mut json, rows, notices, .. } = session.estimate(&self.fields())?;
+        for notice in &notices {
+            Output::note(notice);
+        }
+        let table = Answer { schema: rows.schema(), rows: vec![rows], paid: Vec::new() };
+        if self.csv {
+            return Output::raw(&table.to_csv()?);
+        }
+        json["notices"] = notices.into();
+        let table = table.to_table()?;
+        output.result(&json, || format!("{}\n{table}", heading(&json)))
+    }
+
+    /// The request as the HTTP route takes it.
+    fn fields(&self) -> Vec<(String, String)> {
+        let named = [
+            ("measure", self.measure.as_slice()),
+            ("place", self.place.as_slice()),
+            ("to", self.to.as_slice()),
+            ("site", self.site.as_slice()),
+            ("period", self.period.as_slice()),
+            ("by", self.by.as_slice()),
+            ("form", self.form.as_slice()),
+            ("against", self.against.as_slice()),
+            ("basis", self.basis.as_slice()),
+        ];
+        let named = named.into_iter().flat_map(|(name, values)| {
+            values.iter().map(move |value| (name.to_owned(), value.clone()))
+        });
+        let conditions = self.conditions.iter().cloned();
+        named.chain(conditions.map(|Condition { key, labels }| (key, labels))).collect()
+    }
+}
+
+fn text<'json>(json: &'json Value, key: &str) -> &'json str {
+    json[key].as_str().unwrap_or_default()
+}
+
+/// What the numbers of an answer are.
+fn heading(answer: &Value) -> String {
+    let [measure, definition, counts, period] =
+        ["measure", "definition", "counts", "period"].map(|key| text(answer, key));
+    let against = answer["against"].as_str().map(|other| format!("; change in % against {other}"));
+    let covered = answer["covers_of_one_person"].as_u64();
+    let covered = covered.map(|most| format!("; it covers up to {most} of one person"));
+    format!(
+        "{measure}: {definition}\n{period}, {counts}, with 95 % ranges{}{}",
+        against.unwrap_or_default(),
+        covered.unwrap_or_default()
+    )
+}
+
+fn list_measures(output: &Output) -> Result<()> {
+    let measures = query::measures();
+    output.result(&json!({ "measures": measures }), || {
+        let lengths = measures.iter().map(|measure| text(measure, "name").len());
+        let width = lengths.max().unwrap_or_default();
+        let line = |measure: &Value| {
+            format!("{:width$}  {}", text(measure, "name"), text(measure, "definition"))
+        };
+        measures.iter().map(line).collect::<Vec<_>>().join("\n")
+    })
+}
