@@ -121,10 +121,7 @@ impl<'published> Estimator<'published> {
             .days()
             .filter(|_| layout.reading.times_days)
             .map(|days| float(days.loaded));
-        let small_at_most = layout
-            .record()
-            .filter(|record| !record.left_out && hides_only_small_cells(layout.release));
-        let small_at_most = small_at_most.map(publication::MarginalRecord::hidden_at_most);
+        let small_at_most = small_at_most(layout);
         let estimate = |cell: Cell| {
             let estimate = self.estimate_of(&origin, cell, unit, small_at_most);
             if let Some(days) = days { estimate.times(days) } else { estimate }
@@ -181,6 +178,12 @@ pub fn hides_only_small_cells(release: &Manifest) -> bool {
     let is_of_stays_alone = release.snapshot.split(' ').next() == Some("stays");
     release.cells_withdrawn == 0
         && (release.markings() == 0 || is_of_stays_alone || release.days().is_none())
+}
+
+/// The most customers that a hidden cell of a table has, if all its hidden cells are known to be small.
+fn small_at_most(layout: &Layout<'_>) -> Option<f64> {
+    let record = layout.record().filter(|record| !record.left_out)?;
+    hides_only_small_cells(layout.release).then(|| record.hidden_at_most())
 }
 
 /// The key that a table has for one of a request.
@@ -248,7 +251,12 @@ fn add_up(
         filter.labels.iter().any(|label| !found.contains(&(filter.key, label.clone())))
     };
     let lacks_label = summed.iter().filter(is_needed).any(is_absent);
-    let lacks_pairs = layout.is_of_pairs() && !has_all_pairs(layout, &added, &summed, parts.len());
+    let mut lacks_pairs =
+        layout.is_of_pairs() && !has_all_pairs(layout, &added, &summed, parts.len());
+    if lacks_pairs && let Some(hidden) = hidden_pairs(request, layout, parts.len()) {
+        parts.extend(hidden);
+        lacks_pairs = false;
+    }
     let is_mean = over_days == OverDays::Mean && added.contains(&Dimension::Day);
     let days: BTreeSet<&String> = layout
         .keys()
@@ -262,6 +270,21 @@ fn add_up(
         if is_mean { mean(labels, parts).times(parts_a_day) } else { Estimate::sum(labels, parts) };
     sum.lacks_parts |= lacks_label || lacks_pairs;
     sum
+}
+
+/// The hidden cells of a table of pairs, for the sum of the whole table. They have no rows, but the release counts them.
+///
+/// None if they outnumber the `published` ones, which leaves a sum without an upper end in any case.
+fn hidden_pairs(request: &Request, layout: &Layout<'_>, published: usize) -> Option<Vec<Estimate>> {
+    let (record, most_customers) = (layout.record()?, small_at_most(layout)?);
+    let hidden =
+        record.cells_in_code_list.saturating_sub(record.cells_released + record.cells_missing);
+    let hidden = usize::try_from(hidden).ok()?;
+    let is_whole_table =
+        request.keys().next().is_none() && usize::try_from(record.cells_released) == Ok(published);
+    let mut small = Estimate::absent(Vec::new(), State::TooSmall, request.measure.unit);
+    small.support.customers = most_customers / 2.0;
+    (is_whole_table && hidden <= published).then(|| vec![small; hidden])
 }
 
 /// Whether a sum from a table of pairs has all its cells. Hidden ones have no row, so they are counted.

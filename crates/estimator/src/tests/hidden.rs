@@ -5,7 +5,7 @@ use publication::dimension::Dimension as D;
 
 use super::one_number::{generated, lists};
 use super::operator::{DISTRICTS, Operator, Release, THRESHOLD, days};
-use crate::measure::{AUDIENCE, REACH, STAYS, Unit, VISITS};
+use crate::measure::{AUDIENCE, REACH, STAYS, TRIPS, Unit, VISITS};
 use crate::{Estimator, Form, Request, State};
 
 fn week_with_a_hidden_day(change: impl Fn(&mut Release)) -> crate::Estimate {
@@ -32,6 +32,23 @@ fn a_small_day_is_bounded_and_a_withheld_one_leaves_its_week_without_an_upper_en
         release.manifest.record_markings(1);
     });
     assert!(with_a_sensitive_site.lacks_parts);
+}
+
+#[test]
+fn the_total_of_a_table_of_pairs_bounds_its_few_small_cells() {
+    let total = |cells_withdrawn| {
+        let mut release = Release::new("trips", "2026-10", "1-14").with(
+            &[(D::Origin, &DISTRICTS), (D::Destination, &DISTRICTS)],
+            &["rows"],
+            |pair| if pair[0] == pair[1] { 100.0 } else { 1_000.0 },
+        );
+        release.manifest.cells_withdrawn = cells_withdrawn;
+        Operator::of([release]).one(&Request::new(&TRIPS))
+    };
+    let (small, withheld) = (total(0), total(1));
+    assert!(small.figure().unwrap().high.is_some());
+    assert_eq!(withheld.figure().unwrap().high, None);
+    assert!((1.0..1.1).contains(&(small.value().unwrap() / withheld.value().unwrap())));
 }
 
 #[test]
