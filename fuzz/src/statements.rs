@@ -153,6 +153,10 @@ mod refusal {
 }
 
 mod schema {
+    pub mod table_description {
+        pub const ESTIMATES: &str = "estimates";
+    }
+
     /// Names of the views of people, without the lists that their values come from.
     pub mod view {
         pub struct Named<T: 'static> {
