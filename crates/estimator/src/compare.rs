@@ -56,8 +56,6 @@ pub enum Break {
 #[derive(Clone, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Change {
-    /// The other side, as it would be on the calendar of this one.
-    pub before: f64,
     /// In per cent of that.
     pub percent: Figure,
     /// In the unit of the measure.
@@ -135,7 +133,6 @@ impl Change {
             .times(size / pair.now.value());
         let percent = |ratio: f64| 100.0 * (ratio - 1.0);
         Self {
-            before: size / ratio.value(),
             percent: Figure::rounded(percent(ratio.value()), ratio.range().map(percent), 1),
             difference: Figure::rounded(
                 difference.value(),
