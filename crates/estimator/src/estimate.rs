@@ -1,10 +1,12 @@
 //! An estimate with its range, and the sums and quotients of estimates.
 
+mod comparison;
+
 use publication::dimension::Dimension;
 use publication::{Manifest, Ratio};
 use serde::Serialize;
 
-use crate::compare::Comparison;
+pub use self::comparison::{Break, Change, Comparison};
 use crate::float;
 use crate::measure::Unit;
 use crate::published::Basis;

@@ -1,6 +1,8 @@
-//! Answers a request: `lookup` picks the tables, `count` reads and adds their cells, and `ratios` divides.
+//! Answers a request: `lookup` picks the tables, `count` reads and adds their cells, `ratios` divides, and `compare`
+//! sets them against another period or place.
 
 mod catchment;
+mod compare;
 mod count;
 mod lookup;
 mod ratios;

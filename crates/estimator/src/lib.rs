@@ -13,7 +13,6 @@
 #![doc(hidden)]
 
 mod calendar;
-mod compare;
 pub mod crowd;
 mod estimate;
 mod estimator;
@@ -29,8 +28,7 @@ mod tests;
 pub mod tidy;
 
 pub use self::calendar::measured_days;
-pub use self::compare::{Break, Change, Comparison};
-pub use self::estimate::{Answer, Estimate, Figure, State};
+pub use self::estimate::{Answer, Break, Change, Comparison, Estimate, Figure, State};
 pub use self::estimator::{Catchment, Estimator, Layout, PoolMembers, hides_only_small_cells};
 pub use self::measure::Measure;
 pub use self::model::Model;

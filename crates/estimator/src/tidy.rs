@@ -12,7 +12,7 @@ use publication::dimension::Dimension as D;
 use publication::dimension::Dimension;
 
 use crate::calendar::measured_days;
-use crate::compare::Comparison;
+use crate::estimate::Comparison;
 use crate::estimate::{Answer, Estimate, Figure, State};
 use crate::estimator::Estimator;
 use crate::measure::{self, Measure, Unit};
