@@ -31,8 +31,18 @@ struct World {
     disk: SimulatedDisk,
     /// The names of charges that something was drawn for.
     drawn: BTreeSet<String>,
-    copies: Vec<[Vec<u8>; 2]>,
+    copies: Vec<SavedFolder>,
+    /// Counts the copies that were put back, since each starts another history.
+    history: usize,
+    /// The copy whose entries were last put back, if the checkpoint beside them was of another history.
+    mixed_copy: Option<usize>,
     wrong: Option<String>,
+}
+
+struct SavedFolder {
+    entries: Vec<u8>,
+    checkpoint: Vec<u8>,
+    history: usize,
 }
 
 impl World {
@@ -70,14 +80,17 @@ impl World {
     fn copy(&mut self) {
         self.disk.restart(None);
         if let [Ok(entries), Ok(checkpoint)] = FILES.map(|it| self.disk.read(Path::new(it))) {
-            self.copies.push([entries, checkpoint]);
+            self.copies.push(SavedFolder { entries, checkpoint, history: self.history });
         }
     }
 
     /// Puts a copy back; the two files may be of two moments, as of a folder that was in use.
-    fn put_back(&self, entries: usize, checkpoint: usize) {
+    fn put_back(&mut self, entries: usize, checkpoint: usize) {
         self.disk.restart(None);
-        let bytes = [&self.copies[entries][0], &self.copies[checkpoint][1]];
+        self.history += 1;
+        let is_mixed = self.copies[entries].history != self.copies[checkpoint].history;
+        self.mixed_copy = is_mixed.then_some(entries);
+        let bytes = [&self.copies[entries].entries, &self.copies[checkpoint].checkpoint];
         for (path, bytes) in FILES.map(Path::new).into_iter().zip(bytes) {
             self.disk.write(path, bytes).unwrap();
             self.disk.sync(path).unwrap();
@@ -103,7 +116,14 @@ impl World {
 fn simulate(seed: u64) -> Option<String> {
     let mut chance = fastrand::Rng::with_seed(seed);
     let disk = SimulatedDisk::new(seed);
-    let mut world = World { disk, drawn: BTreeSet::new(), copies: Vec::new(), wrong: None };
+    let mut world = World {
+        disk,
+        drawn: BTreeSet::new(),
+        copies: Vec::new(),
+        history: 0,
+        mixed_copy: None,
+        wrong: None,
+    };
     for _ in 0..chance.usize(2..9) {
         let trouble = chance.bool().then(|| {
             let fault = [Fault::Undone, Fault::Half, Fault::Done][chance.usize(0..3)];
@@ -121,7 +141,13 @@ fn simulate(seed: u64) -> Option<String> {
         world.disk.end(if chance.bool() { Power::Lost } else { Power::Stays });
     }
     if world.live(None).is_err() {
-        if let Err(cause) = world.go_on(None) {
+        let mut resumed = world.go_on(None);
+        // The checkpoint of another history rightly reads as a changed ledger. Then the error's remedy must work.
+        if let (Err(LedgerError::Lie { .. }), Some(copy)) = (&resumed, world.mixed_copy) {
+            world.put_back(copy, copy);
+            resumed = world.go_on(None);
+        }
+        if let Err(cause) = resumed {
             return Some(format!("there is no way on: {cause}"));
         }
         if let Err(cause) = world.live(None) {
@@ -140,4 +166,10 @@ fn no_budget_comes_back_with_a_restored_copy() {
     for seed in seeds(0..3_000) {
         assert_eq!(simulate(seed), None, "{}", repeat("ledger", seed));
     }
+}
+
+#[test]
+fn a_whole_copy_resumes_the_work_after_files_of_two_histories_were_refused() {
+    const SEED_OF_TWO_HISTORIES: u64 = 12_749;
+    assert_eq!(simulate(SEED_OF_TWO_HISTORIES), None);
 }
