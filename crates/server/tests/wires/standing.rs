@@ -90,8 +90,8 @@ fn everything(serving: &Serving) -> Vec<(String, Vec<u8>)> {
         "SELECT COUNT(*) FROM (SELECT * FROM visit LIMIT 5) v",
         "SELECT * FROM released.residents ORDER BY 1, 2, 3, 4, 5, 6, 7, 8",
         "SELECT * FROM released.residents_all WHERE people IS NOT NULL ORDER BY people, level",
-        "SELECT table_name, column_name, data_type FROM information_schema.columns ORDER BY 1, 2",
-        "SELECT relname, reltuples FROM pg_catalog.pg_class ORDER BY 1",
+        "SELECT table_name, column_name, data_type FROM information_schema.columns ORDER BY 1, 2, 3",
+        "SELECT relname, reltuples FROM pg_catalog.pg_class ORDER BY 1, 2",
         "SHOW TABLES",
     ];
     let mut all: Vec<(String, Vec<u8>)> =
@@ -160,22 +160,21 @@ fn nothing_tells_a_partner_that_somebody_objected() {
     }
     let worlds = [first, other].map(|it| Serving::of(it, None));
     let [one, two] = worlds.each_ref().map(everything);
-    for ((name, one), (_, two)) in one.iter().zip(&two) {
-        assert!(
-            one == two,
-            "{name}:\n{}\n{}",
-            String::from_utf8_lossy(one),
-            String::from_utf8_lossy(two)
-        );
-        assert!(!one.is_empty(), "{name}");
-    }
+    let assert_same = |other: &[(String, Vec<u8>)]| {
+        for ((name, one), (_, other)) in one.iter().zip(other) {
+            let texts = [one, other].map(|bytes| String::from_utf8_lossy(bytes));
+            assert!(one == other, "{name}:\n{}\n{}", texts[0], texts[1]);
+            assert!(!one.is_empty(), "{name}");
+        }
+    };
+    assert_same(&two);
     let page = one.iter().find(|it| it.0.ends_with("manifest.json")).unwrap();
     let head = String::from_utf8_lossy(&page.1).into_owned();
     assert!(head.contains("\netag: \"") && !head.contains("last-modified"), "{head}");
     // Also of somebody who objects while partners ask.
     leave_out(&worlds[1].operator.instance, "south-b-000007", Request::Object, &SystemClock)
         .unwrap();
-    assert!(everything(&worlds[1]) == one);
+    assert_same(&everything(&worlds[1]));
 }
 
 /// `data.csv`, `data.parquet` and the released table hold the same numbers, cell by cell, over every wire.
