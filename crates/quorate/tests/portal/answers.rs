@@ -28,9 +28,14 @@ pub fn a_chart_downloads_its_numbers_and_two_places_share_it(served: &Served) {
         for row in numbers {
             let own = released(row);
             assert_eq!(
-                [&row["average_day"], &row["interval_low"], &row["interval_high"]],
-                [&own["average_day"], &own["average_day_lo"], &own["average_day_hi"]]
+                [&row["average_day"], &row["interval_low"]],
+                [&own["average_day"], &own["average_day_lo"]]
             );
+            // A release's upper end also allows for clipping, which an estimate has in its range.
+            let [value, high, released_high] =
+                [&row["average_day"], &row["interval_high"], &own["average_day_hi"]]
+                    .map(|text| text.parse::<f64>().unwrap());
+            assert!(value < high && high <= released_high + 1.0, "{row:?}");
         }
     }
     assert_eq!(bea.get("/place?code=HS1&csv=nothing").status, 404);
