@@ -89,13 +89,18 @@ impl Estimate {
         for notice in &notices {
             Output::note(notice);
         }
-        let table = Answer { schema: rows.schema(), rows: vec![rows], paid: Vec::new() };
+        let table_of = |batches| Answer { schema: rows.schema(), rows: batches, paid: Vec::new() };
         if self.csv {
-            return Output::raw(&table.to_csv()?);
+            return Output::raw(&table_of(vec![rows.clone()]).to_csv()?);
         }
         json["notices"] = notices.into();
-        let table = table.to_table()?;
-        output.result(&json, || format!("{}\n{table}", heading(&json)))
+        let shown = rows_to_show(&json);
+        let table = table_of(shown.iter().map(|row| rows.slice(*row, 1)).collect()).to_table()?;
+        let left_out = match rows.num_rows() - shown.len() {
+            0 => String::new(),
+            count => format!("\n{count} rows have no figure; --csv and --json list them"),
+        };
+        output.result(&json, || format!("{}\n{table}{left_out}", heading(&json)))
     }
 
     /// The request as the HTTP route takes it.
@@ -123,6 +128,16 @@ fn text<'json>(json: &'json Value, key: &str) -> &'json str {
     json[key].as_str().unwrap_or_default()
 }
 
+/// The positions of the estimates for the screen. A regional operator's few figures would be lost among the
+/// country's empty places, so rows without a figure are left out where they are more than a day's hours.
+fn rows_to_show(answer: &Value) -> Vec<usize> {
+    const EMPTY_ROWS_MAX: usize = 24;
+    let estimates = answer["estimates"].as_array().map_or(&[][..], Vec::as_slice);
+    let is_empty = |row: &usize| estimates[*row]["value"].is_null();
+    let shows_empty = (0..estimates.len()).filter(is_empty).count() <= EMPTY_ROWS_MAX;
+    (0..estimates.len()).filter(|row| shows_empty || !is_empty(row)).collect()
+}
+
 /// What the numbers of an answer are.
 fn heading(answer: &Value) -> String {
     let [measure, definition, counts, period] =
@@ -147,4 +162,22 @@ fn list_measures(output: &Output) -> Result<()> {
         };
         measures.iter().map(line).collect::<Vec<_>>().join("\n")
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::rows_to_show;
+
+    #[test]
+    fn many_rows_without_a_figure_are_left_off_the_screen_and_a_few_are_shown() {
+        let shown = |empty_rows: usize| {
+            let mut estimates = vec![json!({ "value": null }); empty_rows];
+            estimates.push(json!({ "value": 500 }));
+            rows_to_show(&json!({ "estimates": estimates }))
+        };
+        assert_eq!(shown(2), [0, 1, 2]);
+        assert_eq!(shown(25), [25]);
+    }
 }
