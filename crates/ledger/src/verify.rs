@@ -141,7 +141,12 @@ pub(crate) fn check_copy(
         let lie = |what: String| lie_in(&place.checkpoint, what);
         let signed = key.open(note).map_err(|cause| lie(cause.to_string()))?.head;
         // A folder that was copied while it was in use may have a checkpoint that is ahead of its entries.
-        if verified.tree.root(signed.size).is_some_and(|root| root != signed.root) {
+        // Restorations that were cut short have since filled those places, and leave it ahead of the copy's own entries.
+        let is_copied = |entry: &Entry| !matches!(entry.record, Record::Restoration(_));
+        let copied_entries =
+            verified.entries.iter().rposition(is_copied).map_or(0, |last| last + 1);
+        let is_ahead = usize::try_from(signed.size).is_ok_and(|size| size > copied_entries);
+        if !is_ahead && verified.tree.root(signed.size).is_some_and(|root| root != signed.root) {
             return Err(lie("its root does not match the entries".to_owned()));
         }
     }

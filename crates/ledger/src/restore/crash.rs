@@ -173,3 +173,9 @@ fn a_whole_copy_resumes_the_work_after_files_of_two_histories_were_refused() {
     const SEED_OF_TWO_HISTORIES: u64 = 12_749;
     assert_eq!(simulate(SEED_OF_TWO_HISTORIES), None);
 }
+
+#[test]
+fn a_restoration_that_was_cut_short_resumes_beside_a_checkpoint_that_was_ahead() {
+    const SEED_OF_A_CUT_RESTORATION: u64 = 16_819;
+    assert_eq!(simulate(SEED_OF_A_CUT_RESTORATION), None);
+}
