@@ -114,7 +114,7 @@ fn sums(marginal: &Marginal, table: &Table) -> Vec<SumRecord> {
         measure: sum.measure,
         cap: sum.cap,
         clipped_at: drawn.bound.map(|it| it.class.edge()),
-        bounding_loss: drawn.bound.map(|it| shortened(it.taken_at_most())),
+        bounding_loss: drawn.bound.map(|it| shortened(it.allowed_loss())),
         rho: sum.rho.to_string(),
         sigma: shortened(drawn.sigma),
     };

@@ -3,7 +3,7 @@
 //! Takes S_E, the sums over the people of each class by norm, counted before any bound is known. (1) Given an open
 //! gate, it draws how many people each class has, and takes from that the norm B that errs least. (2) It releases
 //! ΣφS_E + N_Z(0, 4^16·B²/2ρ) for each cell, where everybody of a class counts with φ = min(1, B/E) of all amounts.
-//! (3) Intervals hold what that takes, as far as (1) can have missed it: a few people may have much.
+//! (3) Intervals hold what that takes from the classes that were seen, and in a cell of heavy people from all classes.
 //! Guarantee: ρ-zCDP for all sums of a table and the choice of B together, no further δ. Proof: clipped_sum.md.
 //! Source: privacy model §3 (sums), §14.
 
@@ -120,6 +120,9 @@ pub struct ClippedSum {
 /// The loss by clipping concentrates in the few cells where heavy contributors are: up to four times the overall share.
 const GATHERED: f64 = 4.0;
 
+/// Classes that are too small to be seen are allowed a twenty-fifth of an ordinary cell, where their noise has room for that.
+const UNSEEN: f64 = 0.04;
+
 /// A class of fewer people than four standard deviations may be noise alone: one in 32,000 is.
 const SEEN: f64 = 4.0;
 
@@ -149,7 +152,11 @@ pub struct AmountBound {
     /// The likely loss of all amounts, for each unit that remains. Norms are a proxy for amounts: a person with twice
     /// the norm has about twice the amount.
     likely: f64,
-    /// What it takes at most, likewise.
+    /// What it takes from the classes that were seen, as they were drawn, likewise.
+    seen: f64,
+    /// How much more the noise of those classes may hide, likewise.
+    unsure: f64,
+    /// What it takes at most, likewise, if every class that seems empty is as full as its noise allows.
     most: f64,
     /// The norms that remain of all people, in published cells or not.
     kept: f64,
@@ -241,13 +248,13 @@ impl ClippedSum {
         let beyond = noisy.pop().filter(|it| *it > SEEN * sigma).unwrap_or_default();
         noisy[self.last.0] += beyond;
         let bound = self.least_error(&noisy, part);
-        let cut = CUT * beyond * whole(self.last.edge());
-        Ok(AmountBound { most: bound.most + cut / bound.kept.max(1.0), ..bound })
+        let cut = CUT * beyond * whole(self.last.edge()) / bound.kept.max(1.0);
+        Ok(AmountBound { seen: bound.seen + cut, most: bound.most + cut, ..bound })
     }
 
     /// The bound that gives the narrowest interval in a cell that somebody is in, of those at which such a cell is published.
     ///
-    /// Classes far above the heaviest one that is seen count in the upper end of intervals alone. Their noise would else decide
+    /// Classes far above the heaviest one that is seen count only in the upper ends of heavy cells. Their noise would else decide
     /// the bound and move every estimate.
     fn least_error(&self, people: &[f64], part: f64) -> AmountBound {
         let sigma = self.classes.variance().to_f64().sqrt();
@@ -283,14 +290,21 @@ impl ClippedSum {
                 Some(loss) => (likely > loss * kept, whole(class.edge())),
                 None => (is_hidden, error),
             };
-            let bound = AmountBound { class, likely: likely / kept, most: most / kept, kept };
+            let bound = AmountBound {
+                class,
+                likely: likely / kept,
+                seen: taken / kept,
+                unsure: Z95 * unsure / kept,
+                most: most / kept,
+                kept,
+            };
             (at >= bulk || unsure < UNSURE_MOST * (kept + taken)).then_some((rank, bound))
         });
         let order = |one: &(bool, f64), other: &(bool, f64)| {
             one.0.cmp(&other.0).then(one.1.total_cmp(&other.1))
         };
         let least = bounds.min_by(|one, other| order(&one.0, &other.0));
-        least.map_or(AmountBound { class: self.last, likely: 0.0, most: 0.0, kept: 0.0 }, |it| it.1)
+        least.map_or(AmountBound::without_loss(self.last), |it| it.1)
     }
 
     /// Draws the sum of a cell whose gate has opened; `sums` are those of the people of each class in it.
@@ -377,8 +391,7 @@ impl ClippedSum {
 
     /// What is printed of the sums of a table, in their order; each comes with the released people of its cell.
     ///
-    /// What clipping is likely to take is put back, as a share of all. A cell may have lost `GATHERED` times that share, or r² times if its
-    /// people have r times the usual amount each; but never more than all cells together.
+    /// What clipping is likely to take is put back, as a share of all. No cell loses more than all cells together.
     #[must_use]
     pub fn figures(&self, bound: AmountBound, sums: &[(NoisySum, u64)]) -> Vec<SumFigure> {
         let all = sums.iter().map(|it| it.0.value).sum::<f64>().max(bound.kept);
@@ -386,9 +399,9 @@ impl ClippedSum {
         let sigma = self.sigma(bound.class).unwrap_or(f64::INFINITY);
         let least = self.least(bound.class).unwrap_or(u64::MAX);
         let figure = |own @ (sum, _): &(NoisySum, u64)| {
-            let gathered = (amount_each(own) / usual).powi(2).max(GATHERED);
+            let loss = bound.loss_of_cell(amount_each(own) / usual, amount_each(own) / sum.wider);
             let value = sum.value * (1.0 + bound.likely);
-            let lost = (gathered * bound.most * sum.value).min(bound.most * all);
+            let lost = (loss * sum.value).min(bound.most * all);
             let (sigma, least) = (sum.wider * sigma, rounded(sum.wider * whole(least)));
             let around = of_sum(rounded(sum.value), sigma, least, lost.max(value - sum.value));
             let edges = (around.low, around.high.max(rounded(value)));
@@ -427,10 +440,39 @@ impl ClippedSum {
 }
 
 impl AmountBound {
+    const fn without_loss(class: AmountClass) -> Self {
+        Self { class, likely: 0.0, seen: 0.0, unsure: 0.0, most: 0.0, kept: 0.0 }
+    }
+
+    /// The most that a cell has lost, for each unit that remains. Its people have `times_usual` as much each as those of
+    /// the median person's cell, and `norm_each` in the units of the bound.
+    ///
+    /// Example: 1 % of all amounts was seen to be taken, give or take 3 %. An ordinary cell may have lost
+    /// √((4 × 1)² + 3² + 4²) = 6.4 %, however many people the noise of the empty classes might hide.
+    fn loss_of_cell(&self, times_usual: f64, norm_each: f64) -> f64 {
+        let heaviness = times_usual.powi(2).max(1.0);
+        let gathered = heaviness.max(GATHERED);
+        // People who are all near the bound may have been clipped from any height.
+        if heaviness > GATHERED && norm_each > whole(self.class.edge()) / 2.0 {
+            return gathered * self.most;
+        }
+        (gathered * self.seen)
+            .hypot(heaviness * self.unsure.hypot(UNSEEN))
+            .min(gathered * self.most)
+    }
+
     /// The share of all amounts that clipping takes at most.
     #[must_use]
     pub fn taken_at_most(&self) -> f64 {
         self.most / (1.0 + self.most)
+    }
+
+    /// The share of all amounts whose loss the intervals allow for.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn allowed_loss(&self) -> f64 {
+        let loss = (self.seen + self.unsure.hypot(UNSEEN)).min(self.most);
+        loss / (1.0 + loss)
     }
 }
 
@@ -539,7 +581,7 @@ mod tests {
             let (own, gate) = (sums("0.001"), gate());
             let cells: Vec<_> = cells.iter().map(|it| (it.0, RelativeWeight::new(it.1).unwrap())).collect();
             let (class, most) = AmountClass::weighted(cells.iter().map(|it| (it.0, it.1.square())), own.last);
-            let bound = AmountBound { class: AmountClass(bound), likely: 0.0, most: 0.0, kept: 1.0 };
+            let bound = AmountBound::without_loss(AmountClass(bound));
             let moved = cells.iter().map(|(amount, weight)| {
                 // Others have so much that no noisy sum is cut at zero.
                 let drawn = |amount: u64| {
@@ -609,8 +651,7 @@ mod tests {
             };
             let drawn: Vec<_> =
                 world.by_class.iter().map(draw).zip(world.in_cells.clone()).collect();
-            let bound =
-                if reports_loss { bound } else { AmountBound { likely: 0.0, most: 0.0, ..bound } };
+            let bound = if reports_loss { bound } else { AmountBound::without_loss(bound.class) };
             for (own, truth) in sums.figures(bound, &drawn).iter().zip(&world.truth) {
                 let Some((low, high)) = own.edges else { continue };
                 published += 1;
@@ -674,7 +715,8 @@ mod tests {
         // The average loss is 1 %. The first cell has about ten times the usual amount each, so it may have lost about as much as it has.
         let sums = ClippedSum::new("0.001".parse().unwrap(), 8_928).unwrap();
         let class = AmountClass::holding(64);
-        let bound = AmountBound { class, likely: 0.0, most: 0.01, kept: 1e8 };
+        let bound =
+            AmountBound { seen: 0.01, most: 0.01, kept: 1e8, ..AmountBound::without_loss(class) };
         let cells = [(54e4, 9_000), (24e5, 400_000), (18e5, 300_000)]
             .map(|(value, people)| (NoisySum { wider: 1.0, value, is_of_many: true }, people));
         let highs: Vec<_> =
@@ -705,7 +747,7 @@ mod tests {
     fn bins_have_the_noise_of_sums_and_are_withheld_where_few_people_could_fill_them() {
         let (own, class, mut entropy) =
             (sums("0.002"), AmountClass::holding(8), SeededEntropy::new(7));
-        let bound = AmountBound { class, likely: 0.0, most: 0.0, kept: 1.0 };
+        let bound = AmountBound::without_loss(class);
         let bins = |rows: u64| {
             vec![AmountClass::all().map(|it| rows * u64::from(it == class)).collect(); 16]
         };
@@ -756,6 +798,20 @@ mod tests {
             let figure = sums.figures(bound, &[(drawn.unwrap(), 4_000_000)])[0];
             assert!(bound.class.edge() <= 4 && figure.edges.is_some(), "{bound:?}");
             assert!(figure.value.abs_diff(4_000_000) < 1_000, "{figure:?}");
+        }
+    }
+
+    #[test]
+    fn an_interval_does_not_grow_with_what_anybody_could_have() {
+        // 30,000 people have one to three visits each, and a tenth of them are in the cell.
+        let mut entropy = SeededEntropy::new(7);
+        for most in [48, 1_488, 44_640].repeat(20) {
+            let sums = ClippedSum::new("0.0005".parse().unwrap(), most).unwrap();
+            let bound = sums.bound(&gate(), &[10_000; 3], 0.1, &mut entropy).unwrap();
+            let drawn =
+                sums.release(&gate(), bound, [1_000, 2_000, 3_000].into_iter(), &mut entropy);
+            let (_, high) = sums.figures(bound, &[(drawn.unwrap(), 3_000)])[0].edges.unwrap();
+            assert!((6_000..7_500).contains(&high), "{most}: {high} {bound:?}");
         }
     }
 

@@ -45,7 +45,7 @@ fn weighted_down(name: &str, most: u64, taken: f64) -> String {
     };
     format!(
         "people with more than {} {name} in one group, or many in several groups, are weighted down; this removes at most \
-         {:.1} % of all {name}, and the intervals allow for it{warning}",
+         {:.1} % of all {name} unless a few people have far more, and the intervals allow for that share{warning}",
         thousands(i64::try_from(most).unwrap_or(i64::MAX)),
         100.0 * taken
     )
