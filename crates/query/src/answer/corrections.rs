@@ -8,6 +8,7 @@ use engine::publish::corrections::version_of;
 use estimator::model::Origin;
 use estimator::{Model, Quantity, SheetTable};
 use publication::dimension::Dimension;
+use publication::dimension::bands::{PASSER, STAYERS};
 use publication::{
     ALL, Estimate, Filter, Manifest, Measure, OTHER, Partition, Publication, Row, Sheet, View,
     Weighted, Word,
@@ -114,12 +115,26 @@ fn decides_kind(key: Dimension) -> bool {
     !is_attribute && !matches!(key, Dimension::Day | Dimension::DayType)
 }
 
+/// The one label that a condition leaves. Workers and visitors together are missed as visitors are, as in footfall.
+fn fixed_label(filter: &Filter) -> Option<&str> {
+    let [resident, _, visitor] = STAYERS;
+    let has = |label: &str| filter.bins.iter().any(|bin| bin == label);
+    match filter.bins.as_slice() {
+        [label] => Some(label),
+        _ if has(resident) => None,
+        // Only a zone counts its passers without being grouped by segment.
+        _ if filter.dimension == Dimension::ZoneSegment && has(PASSER) => Some(PASSER),
+        _ => has(visitor)
+            .then_some(visitor)
+            .filter(|_| matches!(filter.dimension, Dimension::Segment | Dimension::ZoneSegment)),
+    }
+}
+
 /// The sheet that grouping would have given, in place of each condition that leaves one label.
 fn with_fixed_labels(sheet: &Sheet, filters: &[Filter]) -> Sheet {
     let mut labelled = sheet.clone();
     for filter in filters.iter().filter(|filter| !sheet.keys.contains(&filter.dimension)) {
-        let [label] = filter.bins.as_slice() else { continue };
-        let label = Word::from(label.as_str());
+        let Some(label) = fixed_label(filter).map(Word::from) else { continue };
         labelled.keys.push(filter.dimension);
         for row in &mut labelled.rows {
             row.labels = row.labels.iter().chain([&label]).cloned().collect();

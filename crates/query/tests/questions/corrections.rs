@@ -119,6 +119,10 @@ fn a_new_answer_is_corrected_alike_whether_it_is_grouped_or_filtered() {
         ["people", "people_lo", "people_hi"].map(|column| new.rows[0][column].as_f64().unwrap());
     assert!(low < value && value < high && high - low < 0.3 * value, "{}", new.rows);
 
+    // All who live elsewhere are missed as visitors are.
+    let others = for_each_customer(&operator, &VISITORS.replace("= 'visitor'", "<> 'resident'"));
+    assert!(is_near(others[0], filtered[0], 0.02), "{others:?} {filtered:?}");
+
     // Residents and visitors together are of no kind.
     let mixed = for_each_customer(&operator, &VISITORS.replace("= 'visitor'", "<> 'worker'"));
     assert!(is_near(mixed[0], weight, 0.02), "{mixed:?} {weight}");
