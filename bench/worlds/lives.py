@@ -18,6 +18,7 @@ replay: Any = importlib.import_module("score_replay")
 leeds: Any = importlib.import_module("world")
 
 LEEDS_ADULTS = 632_000
+SECTORS = Path(__file__).parents[2] / "crates/reference/pack/sectors.csv.gz"
 
 
 @dataclass(frozen=True)
@@ -31,9 +32,23 @@ class Lives:
 
 
 def write_events(folder: Path, options: Namespace, people: pd.DataFrame, stops: pd.DataFrame) -> None:
-    """The diaries' phones and masts, for these people. Their own truth is not needed."""
+    """The diaries' phones and masts, for these people. Their own truth is not needed.
+
+    For a rise, some of them stay at home throughout the earlier month.
+    """
+    homebodies = np.random.default_rng([options.seed, 3]).random(len(people)) < 1 - 1 / options.rise
+    stays_in = homebodies[stops.person] & (stops.start < options.days_before * diaries.DAY)
+    stops.loc[stays_in, "point"] = people.home.values[stops.person[stays_in]]
     diaries.lives, diaries.truth = lambda _: (people, stops), lambda *_: pd.Series([0])
     diaries.write(folder, options)
+
+
+def district_middles(lives: Lives) -> pd.DataFrame:
+    """The mean of the homes and workplaces of each district."""
+    points = np.concatenate([lives.people.home, lives.people.work])
+    latitude, longitude = diaries.degrees(points)
+    places = pd.DataFrame({"code": lives.zones(points)[0], "latitude": latitude, "longitude": longitude})
+    return places.groupby("code", observed=True).mean()
 
 
 def in_model_town(folder: Path, options: Namespace, _data: Path) -> Lives:
@@ -46,6 +61,20 @@ def in_model_town(folder: Path, options: Namespace, _data: Path) -> Lives:
         return pd.Categorical.from_codes(diaries.zone(points, level), [f"{level}{code:04}" for code in range(1200)])
 
     return Lives(people, stops, lambda points: (codes(points, "D"), codes(points, "L")), [])
+
+
+def by_postcodes(raw: Path, people: pd.DataFrame, stops: pd.DataFrame) -> Lives:
+    """In the built-in geography, where a place belongs to the sector with the nearest middle."""
+    sectors = pd.read_csv(SECTORS)
+    districts, lads = pd.Categorical(sectors.sector.str.split().str[0]), pd.Categorical(sectors.lad)
+    tree = cKDTree(np.column_stack([111.2 * sectors.lat, 65.7 * sectors.lon]))
+
+    def sector_of(points: np.ndarray) -> Any:
+        return tree.query(np.column_stack(diaries.degrees(points)) * [111.2, 65.7])[1]
+
+    postcodes = sectors.sector.to_numpy()[sector_of(people.home.to_numpy())] + "AA"
+    pd.read_csv(raw / "customers.csv").assign(postcode=postcodes).to_csv(raw / "customers.csv", index=False)
+    return Lives(people, stops, lambda points: (districts[sector_of(points)], lads[sector_of(points)]), [])
 
 
 def in_leeds(folder: Path, options: Namespace, data: Path) -> Lives:
@@ -81,6 +110,8 @@ def in_leeds(folder: Path, options: Namespace, data: Path) -> Lives:
     write_events(folder, options, people, stops)
     raw = folder / "raw"
     (raw / "zones.csv").unlink()
+    if options.postcodes:
+        return by_postcodes(raw, people, stops)
     postcodes = np.array([f"LS{1 + lsoa // 10} {lsoa % 10}AA" for lsoa in town.lsoas.index])
     pd.DataFrame({"postcode": postcodes, "sector": town.lsoas.lsoa}).to_csv(raw / "postcodes.csv", index=False)
     pd.read_csv(raw / "customers.csv").assign(postcode=postcodes[town.lsoa]).to_csv(raw / "customers.csv", index=False)

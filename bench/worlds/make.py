@@ -3,7 +3,8 @@
     python make.py QUORATE DATA FOLDER [WORLD ...]
 
 DATA is the folder of public data (../README.md). Each world becomes FOLDER/WORLD, with the `releases` of the default
-policy and their true values in `cells.csv`. Without names, all worlds are made. They derive from other people's data:
+policy and their true values in `cells.csv`; those of an earlier month are in `cells-before.csv`.
+Without names, all worlds are made. They derive from other people's data:
 do not commit them. Needs duckdb, numpy, pandas, pyarrow and scipy.
 """
 
@@ -26,12 +27,17 @@ WORLDS = {
     "fit-real-masts-12": "diaries --events 12 --people 40000 --days 7 --seed 24 --coupled --radio diaries/hangzhou.csv",
     "fit-leeds-12": "leeds --events 12 --people 100000 --days 7 --seed 23",
     "fit-leeds-48": "leeds --events 48 --people 60000 --days 7 --seed 26 --coupled",
+    "fit-postcodes-18": "leeds --events 18 --people 100000 --days 7 --seed 27 --postcodes",
     "fit-simulator-12": "demo --subscribers 30000 --days 6 --months 1 --seed 5",
     "fit-demo": "demo",
     "fresh-simulator-12": "demo --subscribers 40000 --days 20 --months 1 --seed 9",
     "fresh-diaries-48": "diaries --events 48 --people 30000 --days 14 --seed 31 --burst 4 --pingpong 1.5 --spacing 1.3",
     "fresh-leeds-24": "leeds --events 24 --people 90000 --days 7 --seed 32 --spacing 0.7 --burst 3",
     "fresh-diaries-200": "diaries --events 200 --people 16000 --days 7 --seed 33 --coupled --habits 3",
+    "other-postcodes-12": "leeds --events 12 --people 100000 --days 14 --seed 34 --postcodes --pingpong 1.5",
+    "months-steady": "diaries --events 18 --people 50000 --days 16 --days-before 8 --seed 41 --coupled",
+    "months-rising": "diaries --events 24 --people 50000 --days 16 --days-before 8 --seed 42 --rise 1.2",
+    "months-demo": "demo --seed 43",
 }
 
 # The products whose truth follows from diaries.
@@ -58,19 +64,38 @@ def make(program: Path, data: Path, world: Path, scratch: Path) -> None:
         quorate("demo", "--no-serve", "--dir", scratch / "demo", *words)
         shutil.copytree(scratch / "demo/data/releases", world / "releases")
         shutil.copy(scratch / "demo/operator/truth/cells.csv", world)
+        for september in scratch.glob("demo/operator-september/truth/cells.csv"):
+            shutil.copy(september, world / "cells-before.csv")
         return
     words = [str(data / word) if word.endswith(".csv") else word for word in words]
-    options = lives.replay.arguments("diaries").parse_args([str(data / "diaries/nhts2022.csv.gz"), *words])
+    parser = lives.replay.arguments("diaries")
+    parser.add_argument("--days-before", type=int, default=0, choices=[0, 8, 15], help="from a Monday to the month's end")
+    parser.add_argument("--rise", type=float, default=1, help="how many times as many people go out afterwards")
+    parser.add_argument("--postcodes", action="store_true", help="Leeds by postcodes instead of census areas")
+    options = parser.parse_args([str(data / "diaries/nhts2022.csv.gz"), *words])
+    if options.days_before:
+        lives.diaries.FIRST_DAY = pd.Timestamp("2026-12-01") - pd.Timedelta(days=options.days_before)
     lived = {"diaries": lives.in_model_town, "leeds": lives.in_leeds}[kind](scratch, options, data)
     folder = ["--config", str(scratch / "data/quorate.toml")]
     quorate("init", scratch / "data", *lived.init)
-    quorate(*folder, "ingest", scratch / "raw")
-    quorate(*folder, "release", "run", "--all", "--period", "2026-11", "--partial")
+    lives.district_middles(lived).to_csv(world / "districts.csv")
+    events = (scratch / "raw/events").rename(scratch / "events")
+    months = {"cells-before.csv": range(options.days_before), "cells.csv": range(options.days_before, options.days)}
+    for file, days in months.items():
+        if not days:
+            continue
+        month = f"{lives.diaries.FIRST_DAY + pd.Timedelta(days=days.start):%Y-%m}"
+        delivery = shutil.copytree(scratch / "raw", scratch / month)
+        (delivery / "events").mkdir()
+        for day in list(events.glob(f"{month}-*")):
+            day.rename(delivery / "events" / day.name)
+        quorate(*folder, "ingest", delivery)
+        quorate(*folder, "release", "run", "--all", "--period", month, "--partial")
+        db = truth.database(lived, days)
+        releases = [release for product in PRODUCTS for release in scratch.glob(f"data/releases/{product}-{month}-*")]
+        cells = pd.concat(table for release in releases for table in truth.true_cells(db, release, days))
+        cells[["product", "table", "measure", "labels", "counts", "value"]].to_csv(world / file, index=False)
     shutil.copytree(scratch / "data/releases", world / "releases")
-    db = truth.database(lived, options.days)
-    releases = [release for product in PRODUCTS for release in (world / "releases").glob(f"{product}-*")]
-    cells = pd.concat(table for release in releases for table in truth.true_cells(db, release, options.days))
-    cells[["product", "table", "measure", "labels", "counts", "value"]].to_csv(world / "cells.csv", index=False)
 
 
 if __name__ == "__main__":

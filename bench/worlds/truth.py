@@ -20,9 +20,11 @@ def band(value: str, bands: dict[str, float]) -> str:
     return f"CASE {cases} END"
 
 
-def database(lives: Lives, days: int) -> duckdb.DuckDBPyConnection:
+def database(lives: Lives, days: range) -> duckdb.DuckDBPyConnection:
     """Has a table for each kind of row that a product counts. Times are minutes, and `d` is the day from 0."""
-    people, stays = lives.people, lives.stops[lives.stops.end - lives.stops.start >= 14.99]
+    first, last = days.start * diaries.DAY, days.stop * diaries.DAY
+    stops = lives.stops.assign(start=lives.stops.start.clip(first, last), end=lives.stops.end.clip(first, last))
+    people, stays = lives.people, stops[stops.end - stops.start >= 14.99]
     person, point = stays.person.values, stays.point.values
     place, place_lad = lives.zones(point)
     (home, home_lad), (work, work_lad) = lives.zones(people.home.values), lives.zones(people.work.values)
@@ -73,8 +75,8 @@ def database(lives: Lives, days: int) -> duckdb.DuckDBPyConnection:
         CREATE VIEW away_hour AS SELECT *, h // 24 AS d, h % 24 AS hour FROM (SELECT {kept},
           unnest(range(ceil(arrives / 60)::INT, ceil(leaves / 60)::INT)) AS h FROM linked WHERE segment != 'resident');
         CREATE VIEW present AS SELECT *, h // 24 AS d, h % 24 AS hour FROM (SELECT {kept},
-          unnest(range(ceil(coalesce((arrives + left_last) / 120, 0))::INT,
-            ceil(coalesce((leaves + arrives_next) / 120, {24 * days}))::INT)) AS h FROM linked);
+          unnest(range(ceil(coalesce((arrives + left_last) / 120, {24 * days.start}))::INT,
+            ceil(coalesce((leaves + arrives_next) / 120, {24 * days.stop}))::INT)) AS h FROM linked);
         CREATE VIEW pair AS SELECT *, 0 AS d FROM (SELECT DISTINCT person, present_lad FROM visit)
           JOIN (SELECT DISTINCT person, present_lad AS also_in_lad FROM visit) USING (person)""")
     return db
@@ -92,10 +94,10 @@ def rows_of(product: str, table: str, by: list[str]) -> str:
     }.get(product, "visit")
 
 
-def true_cells(db: duckdb.DuckDBPyConnection, release: Path, days: int) -> Iterator[pd.DataFrame]:
+def true_cells(db: duckdb.DuckDBPyConnection, release: Path, days: range) -> Iterator[pd.DataFrame]:
     """The rows of `cells.csv` for each table of a release that publishes anything."""
     manifest = json.loads((release / "manifest.json").read_text())
-    product, weekdays = manifest["product"], (np.arange(days) % 7 < 5).sum()
+    product, weekdays = manifest["product"], (np.array(days) % 7 < 5).sum()
     data = pd.read_csv(release / "data.csv", dtype=str, keep_default_na=False)
     data.columns = [name.replace("msoa", "district") for name in data.columns]
     derived = {
@@ -121,7 +123,8 @@ def true_cells(db: duckdb.DuckDBPyConnection, release: Path, days: int) -> Itera
         columns += [f'{sums[measure]} AS "{measure}"' for measure in measures]
         true = db.sql(f"SELECT {', '.join(columns)} FROM {rows} GROUP BY ALL").df()
         if "average_day" in true:
-            of_kind = np.where(true.day_type == "weekday", weekdays, days - weekdays) if "day_type" in by else days
+            free_days = len(days) - weekdays
+            of_kind = np.where(true.day_type == "weekday", weekdays, free_days) if "day_type" in by else len(days)
             true["average_day"] /= of_kind
         labels = true[by].astype(str).to_numpy()
         true["labels"] = ["|".join(f"{key}={label}" for key, label in zip(by, row, strict=True)) for row in labels]
