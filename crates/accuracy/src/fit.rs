@@ -8,7 +8,7 @@
 
 use std::collections::BTreeMap;
 
-use estimator::model::{Kind, PARTS, Traits, noise_deviations};
+use estimator::model::{PARTS, Traits, noise_deviations};
 use estimator::{Basis, Model, Z95};
 use toml_edit::DocumentMut;
 
@@ -38,12 +38,9 @@ struct Quotient {
     weight: f64,
 }
 
-/// A fitted constant: its table and key in `constants.toml`, and its value.
-struct Constant<'model> {
-    table: &'static str,
-    key: String,
-    value: &'model mut f64,
-}
+/// The tables of `constants.toml` that the first step fits, and those of the second, whose constants are never negative.
+const CORRECTIONS: &[&str] = &["correction", "adjustment"];
+const DEVIATIONS: &[&str] = &["spread", "seen", "weighted"];
 
 /// The text of `constants.toml` with the constants that fit some worlds best.
 ///
@@ -54,28 +51,19 @@ pub fn fit(worlds: &[World], text: &str) -> Result<String> {
     for world in worlds {
         add_samples(world, &mut samples, &mut quotients)?;
     }
-    let mut model = Model::parse(text)?;
-    let is_correction = |constant: &Constant<'_>| {
-        constant.table == "correction" || constant.key.ends_with("_correction")
-    };
-    descend(&mut model, &is_correction, &|model| {
+    let mut constants: DocumentMut = text.parse()?;
+    let model = descend(&mut constants, CORRECTIONS, &|model| {
         samples
             .iter()
             .map(|sample| {
                 sample.weight * (sample.missed - model.factor(&sample.traits).ln()).hypot(0.02)
             })
             .sum()
-    });
+    })?;
     let errors: Vec<f64> =
         samples.iter().map(|sample| sample.missed - model.factor(&sample.traits).ln()).collect();
-    descend(&mut model, &|constant| !is_correction(constant), &|model| {
-        score(model, &samples, &errors, &quotients)
-    });
-    let mut document: DocumentMut = text.parse()?;
-    for Constant { table, key, value } in constants(&mut model) {
-        document[table][&key] = toml_edit::value((*value * 1e3).round() / 1e3);
-    }
-    Ok(document.to_string())
+    descend(&mut constants, DEVIATIONS, &|model| score(model, &samples, &errors, &quotients))?;
+    Ok(constants.to_string())
 }
 
 fn add_samples(
@@ -153,58 +141,42 @@ fn score(model: &Model, samples: &[Sample], errors: &[f64], quotients: &[Quotien
     of_cells.chain(of_quotients).sum()
 }
 
-/// Moves the chosen constants so that a loss falls.
+/// Moves the constants of some tables so that a loss falls.
 fn descend(
-    model: &mut Model,
-    is_chosen: &dyn Fn(&Constant<'_>) -> bool,
+    constants: &mut DocumentMut,
+    tables: &[&str],
     loss: &dyn Fn(&Model) -> f64,
-) {
-    let chosen: Vec<usize> = constants(model)
-        .iter()
-        .enumerate()
-        .filter(|(_, constant)| is_chosen(constant))
-        .map(|(position, _)| position)
-        .collect();
-    let mut least = loss(model);
+) -> Result<Model> {
+    let mut least = loss(&Model::parse(&constants.to_string())?);
+    let mut moved = Vec::new();
+    for table in tables {
+        moved.extend(
+            constants[table]
+                .as_table()
+                .into_iter()
+                .flatten()
+                .map(|(key, _)| (*table, key.to_owned())),
+        );
+    }
     for span in SPANS {
-        for &position in &chosen {
+        for (table, key) in &moved {
             for step in [1.0, -1.0, 0.5, -0.5, 0.25, -0.25] {
-                let mut tried = model.clone();
-                let constant = constants(&mut tried).swap_remove(position);
-                let may_be_negative =
-                    constant.table == "correction" || constant.key.ends_with("_correction");
-                *constant.value += step * span;
-                let is_valid = may_be_negative || *constant.value >= 0.0;
-                let is_valid = is_valid
-                    && tried.detail.lasting_share
-                        + tried.detail.cell_share
-                        + tried.detail.passing_share
-                        <= 1.0;
+                let (mut tried, value) = (
+                    constants.clone(),
+                    constants[table][key].as_float().unwrap_or_default() + step * span,
+                );
+                tried[table][key] = toml_edit::value((value * 1e3).round() / 1e3);
+                let model = Model::parse(&tried.to_string())
+                    .ok()
+                    .filter(|_| value >= 0.0 || CORRECTIONS.contains(table));
                 // A constant that no world bears on keeps its value.
                 if let Some(lower) =
-                    is_valid.then(|| loss(&tried)).filter(|lower| *lower < least - 1e-9)
+                    model.map(|model| loss(&model)).filter(|lower| *lower < least - 1e-9)
                 {
-                    (*model, least) = (tried, lower);
+                    (*constants, least) = (tried, lower);
                 }
             }
         }
     }
-}
-
-fn constants(model: &mut Model) -> Vec<Constant<'_>> {
-    fn of_kinds<'model>(
-        table: &'static str,
-        values: &'model mut BTreeMap<Kind, f64>,
-    ) -> impl Iterator<Item = Constant<'model>> {
-        values.iter_mut().map(move |(kind, value)| Constant { table, key: kind.name(), value })
-    }
-    let details = model.detail.fields().map(|(key, value)| Constant {
-        table: "detail",
-        key: key.to_owned(),
-        value,
-    });
-    of_kinds("correction", &mut model.correction)
-        .chain(of_kinds("spread", &mut model.spread))
-        .chain(details)
-        .collect()
+    Ok(Model::parse(&constants.to_string())?)
 }

@@ -3,22 +3,22 @@
 //! A statement is right if it has the right sign, and its range holds the truth. Only what would be stated counts: a change
 //! whose range has "no change" in it is scored apart, by that range alone.
 
+mod months;
+mod risen;
+
 use std::collections::BTreeMap;
-use std::rc::Rc;
 
 use estimator::measure::{AUDIENCE, DAILY_VISITORS, PEOPLE, PRESENT, VISITORS, VISITS};
 use estimator::{
-    Against, Answer, Basis, Cell, Change, Comparison, Estimate, Estimator, Figure, Filter, Form,
-    Measure, Model, Published, Request, Selection, Table, When, finding, measured_days,
+    Against, Answer, Basis, Change, Comparison, Estimate, Estimator, Figure, Filter, Form, Measure,
+    Model, Request, When, finding, measured_days,
 };
 use jiff::ToSpan;
 use jiff::civil::Date;
 use publication::dimension::{DAY_TYPES, Dimension};
-use publication::pools::ReleasePools;
-use publication::{Manifest, Ratio};
-use reference::Geography;
 
-use crate::{Result, World, world};
+use self::risen::Risen;
+use crate::{Result, World, float, world};
 
 /// The rise that should be called.
 const RISE: f64 = 1.2;
@@ -52,9 +52,11 @@ struct Judge<'world> {
 /// A release that cannot be read.
 pub fn score(world: &World, model: &Model, tallies: &mut Tallies) -> Result<()> {
     let basis = if world.knows(Basis::Adults) { Basis::Adults } else { Basis::Customers };
-    let mut judge = Judge { world, estimator: Estimator::with_model(world, model), basis, tallies };
+    let mut judge =
+        Judge { world, estimator: Estimator::with_model(&world.published, model), basis, tallies };
     for level in [Dimension::PresentIn, Dimension::PresentLad] {
         judge.changes_over_time(level)?;
+        judge.changes_between_months(level)?;
         judge.comparisons(&DAILY_VISITORS, level)?;
         for day_type in DAY_TYPES {
             judge.peaks(&DAILY_VISITORS, level, day_type)?;
@@ -105,12 +107,7 @@ impl Judge<'_> {
 
     /// The truth of a cell of an answer's table.
     fn truth(&self, answer: &Answer<'_>, labels: &[(Dimension, &str)]) -> Option<f64> {
-        let (product, table, column) =
-            (answer.releases[0].product.clone(), answer.table.clone(), answer.column.to_owned());
-        self.world.truth(
-            &world::Figure { product, table, column, basis: answer.basis },
-            labels.iter().copied(),
-        )
+        self.world.truth(&world::Figure::of(answer), labels.iter().copied())
     }
 
     /// The estimates of an answer by their first label.
@@ -142,6 +139,13 @@ impl Judge<'_> {
         {
             let request =
                 self.request(&VISITS).only(level, [place]).during(When::Days(week.to_vec()));
+            let visits = self
+                .estimator
+                .estimate(&request)?
+                .and_then(|answer| answer.estimates.first()?.figure());
+            if let Some(visits) = visits.filter(|visits| visits.high.is_some()) {
+                self.note("a week's visits", holds(visits, true_sum(self, place, week)));
+            }
             if let Some(busiest) = finding::busiest_day(&self.estimator, &request)? {
                 let stated = true_sum(self, place, &[busiest.labels[0].parse()?]);
                 self.note(
@@ -202,7 +206,7 @@ impl Judge<'_> {
                     );
                 }
             }
-            let risen = Risen { world: self.world, after: before[6] };
+            let risen = Risen { world: &self.world.published, after: before[6] };
             let of_risen =
                 Estimator::with_model(&risen, self.estimator.model).estimate(&request)?;
             for estimate in of_risen.iter().flat_map(|answer| &answer.estimates) {
@@ -225,11 +229,16 @@ impl Judge<'_> {
             return Ok(());
         };
         all.estimates.retain(|estimate| estimate.value().is_some());
-        let truths: Option<Vec<f64>> = all
-            .estimates
-            .iter()
-            .map(|estimate| self.truth(&all, &[(key, &estimate.labels[0])]))
-            .collect();
+        let days = measured_days(all.releases[0]);
+        // The figure is a cell of its table, or else the mean of that table's dates.
+        let truth_of = |estimate: &Estimate| {
+            let subject = (key, estimate.labels[0].as_str());
+            let dated = days
+                .iter()
+                .filter_map(|day| self.truth(&all, &[subject, (Dimension::Day, &day.to_string())]));
+            Some(self.truth(&all, &[subject])?.max(dated.sum::<f64>() / float(days.len())))
+        };
+        let truths: Option<Vec<f64>> = all.estimates.iter().map(truth_of).collect();
         let Some(truths) = truths else { return Ok(()) };
         for (position, (estimate, truth)) in all.estimates.iter().zip(&truths).enumerate() {
             let true_rank = 1 + truths.iter().filter(|other| *other > truth).count();
@@ -357,81 +366,5 @@ impl Judge<'_> {
             }
         }
         Ok(())
-    }
-}
-
-/// A world in which every date after one has a fifth more people.
-struct Risen<'world> {
-    world: &'world World,
-    after: Date,
-}
-
-struct RisenTable {
-    table: Rc<dyn Table>,
-    after: String,
-}
-
-impl Table for RisenTable {
-    fn name(&self) -> &str {
-        self.table.name()
-    }
-
-    fn keys(&self) -> &[Dimension] {
-        self.table.keys()
-    }
-
-    fn publishes(&self, column: &str) -> error::Result<bool> {
-        self.table.publishes(column)
-    }
-
-    fn labels(&self, key: Dimension) -> error::Result<Vec<String>> {
-        self.table.labels(key)
-    }
-
-    fn cells(&self, column: &str, selection: &Selection<'_>) -> error::Result<Vec<Cell>> {
-        let mut cells = self.table.cells(column, selection)?;
-        let day = self.keys().iter().position(|key| *key == Dimension::Day);
-        let later =
-            cells.iter_mut().filter(|cell| day.is_some_and(|day| cell.labels[day] > self.after));
-        for measured in later.filter_map(|cell| cell.measured.as_mut()) {
-            let (Ratio { value, lo, hi }, more) =
-                (measured.interval, (RISE - 1.0) * measured.interval.value);
-            measured.interval = Ratio { value: value + more, lo: lo + more, hi: hi + more };
-            measured.range_high = measured.range_high.map(|high| RISE * high);
-        }
-        Ok(cells)
-    }
-}
-
-impl Published for Risen<'_> {
-    fn releases(&self, product: &str) -> Vec<&Manifest> {
-        self.world.releases(product)
-    }
-
-    fn tables(&self, release: &Manifest, basis: Basis) -> error::Result<Vec<Rc<dyn Table>>> {
-        let risen = |table| -> Rc<dyn Table> {
-            Rc::new(RisenTable { table, after: self.after.to_string() })
-        };
-        Ok(self.world.tables(release, basis)?.into_iter().map(risen).collect())
-    }
-
-    fn pools(&self, release: &Manifest) -> error::Result<ReleasePools> {
-        self.world.pools(release)
-    }
-
-    fn geography(&self) -> &Geography {
-        self.world.geography()
-    }
-
-    fn is_free_day(&self, day: Date) -> bool {
-        self.world.is_free_day(day)
-    }
-
-    fn sees_all_places(&self) -> bool {
-        true
-    }
-
-    fn name(&self, _key: Dimension, _code: &str) -> Option<String> {
-        None
     }
 }

@@ -1,34 +1,39 @@
-//! The releases of one month, and the true value of their cells.
+//! The releases of an operator, and the true value of their cells.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
+use std::sync::Arc;
 
 use estimator::model::Origin;
-use estimator::{Basis, Cell, Published, SheetTable, Table};
-use jiff::civil::{Date, Weekday};
+use estimator::{Basis, Cell, InMemory, Published, Table};
 use publication::dimension::Dimension;
-use publication::pools::ReleasePools;
 use publication::{Manifest, Publication, Weighted};
-use reference::Geography;
+use reference::{Geography, Level, Levels, System, Zone};
 use serde::Deserialize;
 
 use crate::Result;
+
+/// The true cells of each figure, by their labels in the order of their keys' names.
+type Truth = BTreeMap<Figure, HashMap<String, f64>>;
 
 /// Releases with their truth.
 pub struct World {
     /// The name of its folder.
     pub name: String,
-    releases: Vec<Release>,
-    /// The true cells of each figure, by their labels in the order of their keys' names.
-    truth: BTreeMap<Figure, HashMap<String, f64>>,
+    /// Those of all months.
+    pub(crate) published: InMemory,
+    /// The tables of the newest month.
+    tables: Vec<NewestTable>,
+    truth: Truth,
+    /// That of the month before, as far as it is known.
+    truth_before: Truth,
 }
 
-struct Release {
-    folder: PathBuf,
-    manifest: Manifest,
-    customers: Vec<Rc<dyn Table>>,
-    adults: Vec<Rc<dyn Table>>,
+struct NewestTable {
+    release: Manifest,
+    basis: Basis,
+    table: Rc<dyn Table>,
 }
 
 /// One column of one table.
@@ -38,6 +43,18 @@ pub(crate) struct Figure {
     pub table: String,
     pub column: String,
     pub basis: Basis,
+}
+
+impl Figure {
+    /// The one that an answer was read from.
+    pub fn of(answer: &estimator::Answer<'_>) -> Self {
+        Self {
+            product: answer.releases[0].product.clone(),
+            table: answer.table.clone(),
+            column: answer.column.to_owned(),
+            basis: answer.basis,
+        }
+    }
 }
 
 /// A row of `cells.csv`.
@@ -61,7 +78,7 @@ pub(crate) struct Judged<'world> {
 }
 
 impl World {
-    /// A folder that `bench/worlds/make.py` wrote: the newest month of its `releases`, and `cells.csv`.
+    /// A folder that `bench/worlds/make.py` wrote.
     ///
     /// # Errors
     /// A file that cannot be read.
@@ -69,20 +86,21 @@ impl World {
         let releases = folder.join("releases");
         let entries = std::fs::read_dir(&releases)
             .map_err(|cause| format!("{}: {cause}", releases.display()))?;
-        let mut dated = Vec::new();
-        for entry in entries {
-            let path = entry?.path();
-            dated.push((Manifest::read(&|file| std::fs::read(file), &path, None)?.period, path));
-        }
-        dated.sort();
-        let newest = dated.last().map(|(period, _)| period.clone()).unwrap_or_default();
-        let folders: Vec<PathBuf> = dated
-            .into_iter()
-            .filter(|(period, _)| *period == newest)
-            .map(|(_, path)| path)
-            .collect();
+        let mut folders = entries.map(|entry| Ok(entry?.path())).collect::<Result<Vec<_>>>()?;
+        folders.sort();
         let name = folder.file_name().unwrap_or_default().to_string_lossy().into_owned();
-        Self::of(name, &folders, &folder.join("cells.csv"))
+        let [districts, before] =
+            ["districts.csv", "cells-before.csv"].map(|file| folder.join(file));
+        let geography = if districts.exists() {
+            Arc::new(read_districts(&districts)?)
+        } else {
+            Arc::clone(Geography::built_in())
+        };
+        let truth_before = if before.exists() { read_truth(&before)? } else { Truth::new() };
+        Ok(Self {
+            truth_before,
+            ..Self::in_geography(name, &folders, &folder.join("cells.csv"), geography)?
+        })
     }
 
     /// Some release folders of one month, and a file of their true cells.
@@ -90,21 +108,33 @@ impl World {
     /// # Errors
     /// A file that cannot be read.
     pub fn of(name: String, folders: &[PathBuf], cells: &Path) -> Result<Self> {
-        let mut truth: BTreeMap<Figure, HashMap<String, f64>> = BTreeMap::new();
-        for row in csv::Reader::from_path(cells)
-            .map_err(|cause| format!("{}: {cause}", cells.display()))?
-            .deserialize()
-        {
-            let TrueCell { product, table, measure, labels, counts, value } = row?;
-            let basis = if counts == "adults" { Basis::Adults } else { Basis::Customers };
-            let labels = joined(labels.split('|').filter_map(|label| label.split_once('=')));
-            truth
-                .entry(Figure { product, table, column: measure, basis })
-                .or_default()
-                .insert(labels, value);
+        Self::in_geography(name, folders, cells, Arc::clone(Geography::built_in()))
+    }
+
+    fn in_geography(
+        name: String,
+        folders: &[PathBuf],
+        cells: &Path,
+        geography: Arc<Geography>,
+    ) -> Result<Self> {
+        let (mut published, mut tables) = (InMemory::new(geography, BTreeSet::new()), Vec::new());
+        for folder in folders {
+            let release = Publication::read(folder)?;
+            let weighted = Weighted::read(&|file| std::fs::read(file), folder, &release.manifest)?;
+            published.add(&release, weighted.as_ref())?;
+            for basis in [Basis::Customers].into_iter().chain(weighted.map(|_| Basis::Adults)) {
+                let of_basis = published.tables(&release.manifest, basis)?.into_iter();
+                tables.extend(of_basis.map(|table| NewestTable {
+                    release: release.manifest.clone(),
+                    basis,
+                    table,
+                }));
+            }
         }
-        let releases = folders.iter().map(|folder| Release::read(folder)).collect::<Result<_>>()?;
-        Ok(Self { name, releases, truth })
+        let newest =
+            tables.iter().map(|table| table.release.period.clone()).max().unwrap_or_default();
+        tables.retain(|table| table.release.period == newest);
+        Ok(Self { name, published, tables, truth: read_truth(cells)?, truth_before: Truth::new() })
     }
 
     /// Whether it knows the truth of any figure on a basis.
@@ -125,6 +155,18 @@ impl World {
                 .copied()
                 .unwrap_or(0.0),
         )
+    }
+
+    /// The truth of a cell in the month before, if it had anybody.
+    pub(crate) fn truth_before<'label>(
+        &self,
+        figure: &Figure,
+        labels: impl Iterator<Item = (Dimension, &'label str)>,
+    ) -> Option<f64> {
+        self.truth_before
+            .get(figure)?
+            .get(&joined(labels.map(|(key, label)| (key.name(), label))))
+            .copied()
     }
 
     /// The labels that the truth of an answer's table has in a key.
@@ -152,16 +194,14 @@ impl World {
     pub(crate) fn cells(&self) -> Result<Vec<Judged<'_>>> {
         let mut judged = Vec::new();
         for figure in self.truth.keys() {
-            for release in
-                self.releases.iter().filter(|release| release.manifest.product == figure.product)
-            {
-                let Some(table) =
-                    release.tables(figure.basis).iter().find(|table| table.name() == figure.table)
-                else {
+            for NewestTable { release, basis, table } in &self.tables {
+                if release.product != figure.product
+                    || *basis != figure.basis
+                    || table.name() != figure.table
+                {
                     continue;
-                };
-                let origin =
-                    Origin::new(&release.manifest, table.name(), table.keys(), &figure.column);
+                }
+                let origin = Origin::new(release, table.name(), table.keys(), &figure.column);
                 let has_truth =
                     |label: &String| !publication::pools::is_pool(label) && label != "passer";
                 for cell in table.cells(&figure.column, &[])? {
@@ -179,10 +219,6 @@ impl World {
         }
         Ok(judged)
     }
-
-    fn release(&self, manifest: &Manifest) -> Option<&Release> {
-        self.releases.iter().find(|release| release.manifest.id == manifest.id)
-    }
 }
 
 fn joined<'text>(labels: impl Iterator<Item = (&'text str, &'text str)>) -> String {
@@ -191,58 +227,41 @@ fn joined<'text>(labels: impl Iterator<Item = (&'text str, &'text str)>) -> Stri
     labels.join("|")
 }
 
-impl Release {
-    fn read(folder: &Path) -> Result<Self> {
-        let Publication { manifest, sheet, .. } = Publication::read(folder)?;
-        let weighted = Weighted::read(&|file| std::fs::read(file), folder, &manifest)?.map(Rc::new);
-        let sheet = Rc::new(sheet);
-        let tables = |weighted| {
-            SheetTable::all(&sheet, weighted)
-                .into_iter()
-                .map(|table| -> Rc<dyn Table> { Rc::new(table) })
-                .collect()
-        };
-        let adults = weighted.as_ref().map(|weighted| tables(Some(weighted))).unwrap_or_default();
-        Ok(Self { folder: folder.to_owned(), manifest, customers: tables(None), adults })
+fn read_truth(cells: &Path) -> Result<Truth> {
+    let mut truth = Truth::new();
+    for row in csv::Reader::from_path(cells)
+        .map_err(|cause| format!("{}: {cause}", cells.display()))?
+        .deserialize()
+    {
+        let TrueCell { product, table, measure, labels, counts, value } = row?;
+        let basis = if counts == "adults" { Basis::Adults } else { Basis::Customers };
+        let labels = joined(labels.split('|').filter_map(|label| label.split_once('=')));
+        truth
+            .entry(Figure { product, table, column: measure, basis })
+            .or_default()
+            .insert(labels, value);
     }
-
-    fn tables(&self, basis: Basis) -> &[Rc<dyn Table>] {
-        if basis == Basis::Adults { &self.adults } else { &self.customers }
-    }
+    Ok(truth)
 }
 
-impl Published for World {
-    fn releases(&self, product: &str) -> Vec<&Manifest> {
-        self.releases
-            .iter()
-            .map(|release| &release.manifest)
-            .filter(|manifest| manifest.product == product)
-            .collect()
+/// A geography with one sector in the middle of each district, which is all that finding neighbours needs.
+fn read_districts(file: &Path) -> Result<Geography> {
+    let zone = |level, code: &str, parent: Option<&str>| {
+        let mut zone = Zone::new(level, code.to_owned());
+        zone.parent = parent.map(str::to_owned);
+        zone
+    };
+    let mut zones = vec![
+        zone(Level::Country, "C", None),
+        zone(Level::Region, "R", Some("C")),
+        zone(Level::Area, "A", Some("R")),
+        zone(Level::Lad, "L", None),
+    ];
+    for row in csv::Reader::from_path(file)?.deserialize() {
+        let (code, latitude, longitude): (String, f64, f64) = row?;
+        let mut sector = zone(Level::Sector, &format!("S{code}"), Some(&code));
+        (sector.lad, sector.point) = (Some("L".to_owned()), Some((longitude, latitude)));
+        zones.extend([zone(Level::District, &code, Some("A")), sector]);
     }
-
-    fn tables(&self, release: &Manifest, basis: Basis) -> error::Result<Vec<Rc<dyn Table>>> {
-        Ok(self.release(release).map(|release| release.tables(basis).to_vec()).unwrap_or_default())
-    }
-
-    fn pools(&self, release: &Manifest) -> error::Result<ReleasePools> {
-        self.release(release)
-            .map_or(Ok(ReleasePools::default()), |found| ReleasePools::read(&found.folder, release))
-    }
-
-    /// Worlds with a geography of their own have no crowds, so they need no neighbours.
-    fn geography(&self) -> &Geography {
-        Geography::built_in()
-    }
-
-    fn is_free_day(&self, day: Date) -> bool {
-        matches!(day.weekday(), Weekday::Saturday | Weekday::Sunday)
-    }
-
-    fn sees_all_places(&self) -> bool {
-        true
-    }
-
-    fn name(&self, _key: Dimension, _code: &str) -> Option<String> {
-        None
-    }
+    Ok(Geography::of_system(Levels::new(System::Hierarchy, []), &zones)?)
 }

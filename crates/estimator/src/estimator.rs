@@ -4,11 +4,13 @@
 mod catchment;
 mod compare;
 mod count;
+mod crowds_next_door;
 mod lookup;
+mod neighbours;
 mod ratios;
 mod visitors;
 
-use std::cell::{Cell, RefCell};
+use std::cell::{Cell, OnceCell, RefCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -17,7 +19,9 @@ use publication::Density;
 
 pub use self::catchment::{Catchment, PoolMembers};
 pub use self::count::hides_only_small_cells;
+use self::crowds_next_door::Turnouts;
 pub use self::lookup::Layout;
+use self::neighbours::DistrictMap;
 use crate::estimate::Answer;
 use crate::measure::Formula;
 use crate::model::Model;
@@ -36,6 +40,9 @@ pub struct Estimator<'published> {
     opened: RefCell<BTreeMap<(String, Basis), Tables>>,
     /// Whether a column has any number, by release, table and column.
     columns: RefCell<BTreeMap<[String; 3], bool>>,
+    /// By the id of the release.
+    turnouts: RefCell<BTreeMap<String, Turnouts>>,
+    district_map: OnceCell<DistrictMap>,
     /// While releases are compared, the one basis on which all their cells are read.
     pub(crate) compared_with: Cell<Option<Density>>,
 }
@@ -57,6 +64,8 @@ impl<'published> Estimator<'published> {
             model,
             opened: RefCell::default(),
             columns: RefCell::default(),
+            turnouts: RefCell::default(),
+            district_map: OnceCell::new(),
             compared_with: Cell::default(),
         }
     }
@@ -108,6 +117,10 @@ impl<'published> Estimator<'published> {
                 .allowed(offered.join("; "))
                 .remedy("give each key of one of these a value, or make it a breakdown")
         })
+    }
+
+    fn district_map(&self) -> &DistrictMap {
+        self.district_map.get_or_init(|| DistrictMap::of(self.published.geography()))
     }
 
     /// The estimates without their comparison.

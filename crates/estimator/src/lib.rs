@@ -17,19 +17,23 @@ pub mod crowd;
 mod estimate;
 mod estimator;
 pub mod finding;
+mod in_memory;
 pub mod measure;
 pub mod model;
 mod published;
 mod quantity;
+pub mod report;
 mod request;
 mod sheet;
 #[cfg(test)]
 mod tests;
 pub mod tidy;
+pub mod weights;
 
 pub use self::calendar::measured_days;
 pub use self::estimate::{Answer, Break, Change, Comparison, Estimate, Figure, State};
 pub use self::estimator::{Catchment, Estimator, Layout, PoolMembers, hides_only_small_cells};
+pub use self::in_memory::InMemory;
 pub use self::measure::Measure;
 pub use self::model::Model;
 pub use self::published::{Basis, Cell, Measured, Published, Selection, Table};

@@ -117,6 +117,12 @@ const fn read(product: &'static str, column: &'static str) -> Reading {
 }
 
 impl Reading {
+    /// Whether it can be made in a table with these keys.
+    pub fn fits(&self, keys: &[Dimension]) -> bool {
+        let has_any = |wanted: &[Dimension]| wanted.iter().any(|key| keys.contains(key));
+        (self.needs.is_empty() || has_any(self.needs)) && !has_any(self.refuses)
+    }
+
     const fn by(self, needs: &'static [Dimension]) -> Self {
         Self { needs, ..self }
     }

@@ -19,6 +19,7 @@
 //! Example: 10,000 people from elsewhere were seen in a district, and 42 % of trips left no trace. With k = 0.9 the
 //! estimate is 10,000 × (1 + 0.9 × 0.42 / 0.58) = 16,500.
 
+mod borders;
 mod kind;
 
 use std::collections::BTreeMap;
@@ -43,6 +44,9 @@ pub const PARTS: usize = 6;
 /// Beyond this share of unseen trips nothing was fitted, and corrections grow no further.
 const UNSEEN_MAX: f64 = 0.7;
 
+/// No sum of corrections takes away more than this for each unseen trip over a seen one.
+const LEAST_CORRECTION: f64 = -0.15;
+
 /// An interval's nearer side is 1.8 standard deviations of the noise on average, since cells are reconciled.
 const DEVIATIONS_OF_INTERVAL: f64 = 1.8;
 
@@ -61,45 +65,41 @@ pub struct Model {
     pub correction: BTreeMap<Kind, f64>,
     /// The standard deviation of each kind.
     pub spread: BTreeMap<Kind, f64>,
-    /// What cells of any kind may have besides.
-    pub detail: Detail,
+    adjustment: Adjustment,
+    seen: Detail,
+    weighted: Detail,
     pub(crate) chosen: Chosen,
 }
 
-/// The table `detail` of `constants.toml`, which explains each field.
+/// The tables `seen` and `weighted` of `constants.toml`, which explains each field.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
-#[expect(missing_docs, reason = "the file explains them")]
-pub struct Detail {
-    pub band_correction: f64,
-    pub lasting_share: f64,
-    pub cell_share: f64,
-    pub passing_share: f64,
-    pub band: f64,
-    pub evening: f64,
-    pub night: f64,
-    pub small_place: f64,
-    pub pair: f64,
-    pub chance: f64,
+struct Detail {
+    growth: f64,
+    lasting_share: f64,
+    cell_share: f64,
+    passing_share: f64,
+    time: f64,
+    band: f64,
+    fringe: f64,
+    weekend: f64,
+    night: f64,
+    district: f64,
+    small_place: f64,
+    pair: f64,
+    chance: f64,
 }
 
-impl Detail {
-    /// Each field with its key in the file, for the fit.
-    pub const fn fields(&mut self) -> [(&'static str, &mut f64); 10] {
-        [
-            ("band_correction", &mut self.band_correction),
-            ("lasting_share", &mut self.lasting_share),
-            ("cell_share", &mut self.cell_share),
-            ("passing_share", &mut self.passing_share),
-            ("band", &mut self.band),
-            ("evening", &mut self.evening),
-            ("night", &mut self.night),
-            ("small_place", &mut self.small_place),
-            ("pair", &mut self.pair),
-            ("chance", &mut self.chance),
-        ]
-    }
+/// The table `adjustment`.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Adjustment {
+    time: f64,
+    band: f64,
+    daytime: f64,
+    weekend: f64,
+    authority: f64,
+    footfall: f64,
 }
 
 /// The table `chosen`.
@@ -109,7 +109,11 @@ pub(crate) struct Chosen {
     pub group: f64,
     pub drift: f64,
     pub size_of_change: f64,
+    pub picked_change: f64,
+    pub picked_core: f64,
     pub spill: f64,
+    pub unseen_spill: f64,
+    pub ordinary_day: f64,
     pub kind_of_day: f64,
     pub growth_with_days: f64,
     pub clipping: f64,
@@ -182,7 +186,14 @@ impl Model {
     /// # Errors
     /// A fault for any other text.
     pub fn parse(text: &str) -> Result<Self> {
-        toml::from_str(text).map_err(|cause| Error::fault_from(Code::F20, cause))
+        let model: Self =
+            toml::from_str(text).map_err(|cause| Error::fault_from(Code::F20, cause))?;
+        let shares =
+            |detail: &Detail| detail.lasting_share + detail.cell_share + detail.passing_share;
+        if shares(&model.seen).max(shares(&model.weighted)) > 1.0 {
+            return Err(Error::fault(Code::F20, "the shares of a variance add up to more than 1"));
+        }
+        Ok(model)
     }
 
     /// The estimate of a cell; none if it is not published.
@@ -204,42 +215,69 @@ impl Model {
         else {
             return 1.0;
         };
-        let is_moved = traits.is_banded && matches!(traits.kind, Kind::AllSeen | Kind::AwaySeen);
+        let Adjustment { time, band, daytime, weekend, authority, footfall } = self.adjustment;
+        let when = |applies: bool, adjustment: f64| if applies { adjustment } else { 0.0 };
+        let of_cell = if traits.is_timed { time } else { when(traits.is_banded, band) }
+            + when(traits.is_in_daytime, daytime)
+            + when(traits.is_at_weekend, weekend)
+            + when(
+                traits.kind == Kind::AllSeen && !traits.is_in_district && !traits.is_in_small_place,
+                authority,
+            );
+        let is_of_seen = matches!(traits.kind, Kind::AllSeen | Kind::AwaySeen);
         let unseen = traits.unseen.min(UNSEEN_MAX);
-        1.0 + (of_kind + if is_moved { self.detail.band_correction } else { 0.0 }) * unseen
-            / (1.0 - unseen)
+        1.0 + (of_kind + when(is_of_seen, of_cell)).max(LEAST_CORRECTION) * unseen / (1.0 - unseen)
+            + when(
+                traits.kind == Kind::DailyVisitors && !traits.is_timed && !traits.is_banded,
+                footfall,
+            )
     }
 
     /// The standard deviation of each part of the error, in logarithms; [`Traits::sources`] has their sources.
     #[must_use]
     pub fn deviations(&self, traits: &Traits) -> [f64; PARTS] {
         let Detail {
+            growth,
             lasting_share,
             cell_share,
             passing_share,
+            time,
             band,
-            evening,
+            fringe,
+            weekend,
             night,
+            district,
             small_place,
             pair,
             chance,
-            ..
-        } = self.detail;
+        } = *if traits.kind.is_weighted() { &self.weighted } else { &self.seen };
         let variance =
             |applies: bool, deviation: f64| if applies { deviation * deviation } else { 0.0 };
-        let sparseness = (0.5 + traits.unseen).powi(2);
-        let of_kind =
-            sparseness * self.spread.get(&traits.kind).map_or(0.0, |spread| spread * spread);
+        let sparseness = (0.5 + traits.unseen).powf(2.0 * growth);
+        let variance_of = |kind: Kind| self.spread.get(&kind).map_or(0.0, |spread| spread * spread);
+        let of_kind = sparseness * variance_of(traits.kind);
+        // Kilometres are mostly those of long trips, which are found better in every band too.
+        let of_length = if traits.kind == Kind::Kilometres {
+            variance_of(Kind::Kilometres) / variance_of(Kind::Trips)
+        } else {
+            1.0
+        };
         let of_band = sparseness
+            * of_length
             * (variance(traits.is_banded, band)
-                + variance(traits.is_in_evening, evening)
+                + variance(traits.is_timed, time)
+                + variance(traits.is_at_fringe, fringe)
                 + variance(traits.is_at_night, night));
         let variances = [
             of_kind * (1.0 - lasting_share - cell_share - passing_share).max(0.0),
-            of_kind * lasting_share + variance(traits.is_in_small_place, small_place),
+            of_kind * (lasting_share + variance(traits.cuts_through_town, district))
+                + variance(traits.is_in_small_place, small_place),
             // A band errs partly alike in all places, and partly in its own way in each.
             of_band / 2.0,
-            of_band / 2.0 + of_kind * cell_share + variance(traits.is_of_pair, pair),
+            of_band / 2.0
+                + of_kind * cell_share
+                + sparseness * variance(traits.is_at_weekend, weekend)
+                + variance(traits.is_of_pair, pair),
             of_kind * passing_share + chance * chance * 100.0 / traits.customers,
             variance(traits.is_of_group, self.chosen.group / Z95),
         ];

@@ -92,6 +92,15 @@ impl Quantity {
         self.with_error(source, below, above)
     }
 
+    /// The same with so many times its noise.
+    #[must_use]
+    pub fn with_noise_times(mut self, factor: f64) -> Self {
+        for effect in self.effects.iter_mut().filter(|effect| effect.source.is_noise) {
+            effect.shifts = effect.shifts.map(|shift| factor * shift);
+        }
+        self
+    }
+
     /// A formula of this number.
     #[must_use]
     pub fn map(&self, formula: impl Fn(f64) -> f64) -> Self {

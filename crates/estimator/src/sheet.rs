@@ -7,6 +7,7 @@ use error::Result;
 use publication::dimension::Dimension;
 use publication::{ALL, Estimate, Measure, Ratio, Sheet, Weighted};
 
+use crate::model::is_place;
 use crate::published::{Cell, Measured, Selection, Table};
 
 /// One table of a [`Sheet`].
@@ -17,8 +18,9 @@ pub struct SheetTable {
     name: String,
     keys: Vec<Dimension>,
     /// Where each key stands among the labels of a row.
-    key_positions: Vec<usize>,
-    rows: Vec<usize>,
+    pub(crate) key_positions: Vec<usize>,
+    /// The positions of its rows in the sheet.
+    pub(crate) rows: Vec<usize>,
 }
 
 impl SheetTable {
@@ -120,7 +122,14 @@ impl Table for SheetTable {
     fn publishes(&self, column: &str) -> Result<bool> {
         let (measure, weighted) = (Measure::named(column), self.weighted.as_deref());
         let cell = |row: &usize| Self::cell_at(&self.sheet, weighted, *row, &[], measure);
-        Ok(self.rows.iter().any(|row| cell(row).measured.is_some()))
+        let sum = self.sheet.measures.iter().position(|other| Some(*other) == measure);
+        let has_number = |row: &&usize| {
+            let row = &self.sheet.rows[**row];
+            sum.map_or(measure.is_none() && row.people.is_some(), |sum| {
+                row.sums.get(sum).is_some_and(Option::is_some)
+            })
+        };
+        Ok(self.rows.iter().filter(has_number).any(|row| cell(row).measured.is_some()))
     }
 
     fn labels(&self, key: Dimension) -> Result<Vec<String>> {
@@ -131,10 +140,12 @@ impl Table for SheetTable {
 
     fn cells(&self, column: &str, selection: &Selection<'_>) -> Result<Vec<Cell>> {
         let (measure, weighted) = (Measure::named(column), self.weighted.as_deref());
+        let is_of_pairs = self.keys.iter().filter(|key| is_place(**key)).count() > 1;
         let is_selected = |row: &&usize| {
-            selection.iter().all(|(key, labels)| {
-                self.label(**row, *key).is_none_or(|label| labels.contains(&label))
-            })
+            (!is_of_pairs || self.sheet.rows[**row].people.is_some())
+                && selection.iter().all(|(key, labels)| {
+                    self.label(**row, *key).is_none_or(|label| labels.contains(&label))
+                })
         };
         let cell =
             |row: &usize| Self::cell_at(&self.sheet, weighted, *row, &self.key_positions, measure);

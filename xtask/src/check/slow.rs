@@ -142,6 +142,12 @@ const STEPS: &[Step] = &[
         command: "xtask questions --quiet",
     },
     Step {
+        name: "estimates",
+        title: "Every table of estimates and every report of the whole demo, asked for in every way",
+        follows: Follows::Paths(&["crates/estimator", "crates/query/src/released/estimates"]),
+        command: "test --workspace --bin xtask --test postgresql -- --ignored estimates::",
+    },
+    Step {
         name: "attacks",
         title: "The mechanism games at full size, against the figures of independent implementations",
         follows: Follows::Paths(&["crates/lab", "crates/privacy/src"]),

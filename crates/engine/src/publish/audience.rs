@@ -26,16 +26,16 @@ const COMPARABLE: &str = "Mobile network customers aged 18+; not comparable with
 const USAGE: [(&str, &str, f64); 5] = [
     ("visits_per_person", "Visits per person", 1.0),
     ("minutes_per_person", "Minutes per person", 1.0),
-    ("share_of_time", "Share of time, %", 100.0),
-    ("daily_reach", "Daily reach, %", 100.0),
-    ("grp", "GRP", 1.0),
+    ("share_of_time", "Share of time among customers, %", 100.0),
+    ("daily_reach", "Daily reach among customers, %", 100.0),
+    ("grp", "GRP among customers", 1.0),
 ];
 
 /// The same of a pair.
 const PAIRS: [(&str, &str, f64); 6] = [
     ("duplication", "Both", 1.0),
-    ("duplication_share", "% of the first", 100.0),
-    ("cross_visiting_index", "Cross-visiting index", 1.0),
+    ("duplication_share", "% of the first, among customers", 100.0),
+    ("cross_visiting_index", "Cross-visiting index among customers", 1.0),
     ("exclusive", "Only the first", 1.0),
     ("incremental", "Only the second", 1.0),
     ("net_reach", "Net reach", 1.0),
@@ -201,7 +201,9 @@ impl<'page> Finder<'page> {
         let index =
             |row: &&'page str, group: &&str| indices.get(&(*row, (*group).to_owned())).copied();
         let heat = grid(heading(dimension), rows, &columns, index).map(Drawing::Heat);
-        let title = format!("Index by gender and age, by {}", heading(dimension).to_lowercase());
+        let among = if dimension == List { ", among customers" } else { "" };
+        let title =
+            format!("Index by gender and age, by {}{among}", heading(dimension).to_lowercase());
         self.add(
             title,
             "At 200, a group's share of the audience is twice its share of the base.",
@@ -215,7 +217,7 @@ impl<'page> Finder<'page> {
         let rows = self.rows(dimension, &self.largest(dimension, CHARTS));
         let share = |row: &&'page str, part: &&'page str| shares.get(&vec![*row, *part]).copied();
         let clocks = grid(heading(dimension), rows, &columns, share).map(Drawing::Clocks);
-        let note = "The area of a wedge is its share of the visits, by the hour in which they began; the line is its 95% interval.";
+        let note = "The area of a wedge is its share of the visits, by the hour in which they began; the line is its 95% range.";
         self.add(format!("Time of day by {}", dimension.name()), note, clocks);
     }
 
@@ -254,7 +256,11 @@ impl<'page> Finder<'page> {
         };
         let table = grid("List", self.rows(List, &self.largest(List, ROWS)), &columns, reach);
         let note = "People with at least so many visits, in per cent of those who visited any listed site.";
-        self.add("Reach by number of visits".to_owned(), note, table.map(Drawing::Table));
+        self.add(
+            "Reach by number of visits, among customers".to_owned(),
+            note,
+            table.map(Drawing::Table),
+        );
     }
 
     /// The combinations of each list, and its pairs.
@@ -276,7 +282,7 @@ impl<'page> Finder<'page> {
                 .map(|(at, it)| (format!("{} and {it}", names[at]), vec![list, names[at], it]));
             let table = self.table(("Pair", &[List.name(), "member", "other"]), rows, &PAIRS);
             let note = "At a cross-visiting index of 100, the first's people visit the second as often as everybody does. \
-                        A hidden combination counts as zero, and raises the upper end of an interval.";
+                        A hidden combination widens a range.";
             self.add(format!("Pairs in {list}"), note, table);
         }
     }
@@ -300,9 +306,9 @@ impl<'page> Finder<'page> {
         let codes: BTreeSet<&str> = districts.iter().map(|it| it.1).collect();
         let maps = grid("Place", districts, &columns, index);
         let maps = maps.map(|it| Drawing::Maps(it, shapes(self.geography, &codes)));
-        self.add(format!("Map of the index by {}", site.name()), note, maps);
+        self.add(format!("Map of the index by {}, among customers", site.name()), note, maps);
         self.add(
-            format!("Index of the largest places by {}", site.name()),
+            format!("Index of the largest places by {}, among customers", site.name()),
             note,
             heat.map(Drawing::Heat),
         );

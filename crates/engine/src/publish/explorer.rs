@@ -3,8 +3,9 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
+use estimator::report::{Meaning, Restated};
 use publication::dimension::Dimension;
-use publication::{OTHER, Publication, Ratio, Row};
+use publication::{OTHER, Ratio, Row};
 use reference::{Geography, Level};
 
 use super::movement::{levels, product_of};
@@ -18,12 +19,8 @@ const FIGURES_MAX: usize = 150_000;
 const NAMES_MAX: usize = 100_000;
 
 /// The figures, places and towns of the releases of place among some.
-pub(super) fn explorer(
-    publications: &[Publication],
-    land: &Geography,
-    names: &[PlaceName],
-) -> Explorer {
-    let own = || publications.iter().filter(|it| product_of(it).is_some());
+pub(super) fn explorer(releases: &[Restated], land: &Geography, names: &[PlaceName]) -> Explorer {
+    let own = || releases.iter().filter(|restated| product_of(&restated.release).is_some());
     let mut figures: Vec<Figures> = own().flat_map(figures).collect();
     let left_out = keep_busiest(&mut figures);
     let keys = figures.iter().flat_map(|it| &it.keys);
@@ -55,8 +52,11 @@ pub(super) fn explorer(
             districts.contains(district.code.as_str()).then(|| (name, district.code.clone()))
         });
     let towns = towns.collect();
-    let missing =
-        own().filter_map(|it| it.sheet.missing.0.get(&Dimension::Day)).flatten().cloned().collect();
+    let missing = own()
+        .filter_map(|it| it.release.sheet.missing.0.get(&Dimension::Day))
+        .flatten()
+        .cloned()
+        .collect();
     let mut roads = BTreeMap::<String, Vec<String>>::new();
     let mut known = names.iter().filter_map(|it| {
         let district = land.districts.get(usize::from(it.district))?;
@@ -74,7 +74,8 @@ pub(super) fn explorer(
 }
 
 /// Each measure and metric of each table that is by a place.
-fn figures(publication: &Publication) -> Vec<Figures> {
+fn figures(restated: &Restated) -> Vec<Figures> {
+    let publication = &restated.release;
     let (sheet, mut all) = (&publication.sheet, Vec::new());
     for (mut keys, rows) in levels(publication) {
         // A table is about the place of a stay, and about a home only if it has no other place.
@@ -107,10 +108,15 @@ fn figures(publication: &Publication) -> Vec<Figures> {
                 cells,
             }
         };
+        let name = |column: &str| match restated.meaning(table, column) {
+            Some(Meaning::Measure(measure)) => measure.name.to_owned(),
+            Some(Meaning::Seen) => format!("{column}_seen"),
+            _ => format!("{column}_estimated"),
+        };
         for (at, measure) in sheet.measures.iter().enumerate() {
-            all.push(of_rows(measure.name(), &|it| (*it.sums.get(at)?).map(Ratio::from)));
+            all.push(of_rows(&name(measure.name()), &|it| (*it.sums.get(at)?).map(Ratio::from)));
         }
-        all.push(of_rows("people", &|it| it.people.map(Ratio::from)));
+        all.push(of_rows(&name("people"), &|it| it.people.map(Ratio::from)));
         let lost = |it: &Row| Some(sheet.outage(it)).filter(|it| *it > 0.0).map(Ratio::exact);
         all.push(Figures { is_derived: true, ..of_rows("outage_share", &lost) });
         let mut derived = BTreeMap::<&str, Figures>::new();
@@ -178,7 +184,7 @@ fn keep_busiest(all: &mut [Figures]) -> usize {
         for (at, value) in &figures.cells {
             let own = places.entry(&figures.keys[0].labels[at[0]]).or_default();
             // The bits of positive numbers are in their order.
-            let people = if figures.measure == "people" { value.value.to_bits() } else { 0 };
+            let people = if figures.is_derived { 0 } else { value.value.to_bits() };
             *own = (own.0.max(people), own.1 + 1);
         }
     }

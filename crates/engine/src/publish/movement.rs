@@ -1,5 +1,6 @@
 //! Reads the tables of stays, trips and present people from a published release, for its page.
 
+use estimator::report::{Meaning, Restated};
 use publication::dimension::Dimension;
 use publication::{ALL, Measure, Publication, Row, View, lower_bound_name};
 use reference::Geography;
@@ -25,13 +26,17 @@ pub(super) fn levels(
 }
 
 /// The tables of a release of place; none for other products.
-pub(super) fn tables(publication: &Publication, geography: &Geography) -> Vec<Movement> {
+pub(super) fn tables(restated: &Restated, geography: &Geography) -> Vec<Movement> {
+    let publication = &restated.release;
     let Some(product) = product_of(publication) else { return Vec::new() };
     let sheet = &publication.sheet;
     let table = |(keys, rows): (Vec<(usize, Dimension)>, &[Row])| {
         let is_measured =
             |at: &usize| rows.iter().any(|it| it.sums.get(*at).is_some_and(Option::is_some));
         let counts = (0..sheet.measures.len()).find(is_measured);
+        let is_seen =
+            |column: &str| restated.meaning(&rows[0].level, column) == Some(Meaning::Seen);
+        let counts = counts.filter(|sum| !is_seen(sheet.measures[*sum].name()));
         let cell = |row: &Row| {
             let people = row.people?;
             let label = |&(at, key): &(usize, Dimension)| {
@@ -41,12 +46,20 @@ pub(super) fn tables(publication: &Publication, geography: &Geography) -> Vec<Mo
                 name.unwrap_or_else(|| row.labels[at].replace('_', " "))
             };
             let count = counts.and_then(|at| *row.sums.get(at)?);
-            let range = sheet.range(row, counts.map(|at| sheet.measures[at]));
-            Some(MovementCell { labels: keys.iter().map(label).collect(), people, count, range })
+            Some(MovementCell {
+                labels: keys.iter().map(label).collect(),
+                people,
+                count,
+                range: [None; 2],
+            })
         };
         Movement {
             title: format!("{}: {}", words(product.name), rows[0].level.replace('_', " ")),
-            keys: keys.iter().map(|it| heading(it.1)).collect(),
+            keys: keys
+                .iter()
+                .map(|it| heading(it.1))
+                .chain(is_seen("people").then(|| "People seen".to_owned()))
+                .collect(),
             counted: counts.map(|at| heading_of_measure(product, sheet.measures[at])),
             quality: publication.manifest.quality_line(),
             cells: rows.iter().filter_map(cell).collect(),

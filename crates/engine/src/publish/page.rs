@@ -1,15 +1,14 @@
 //! Fills the report page from published folders, the policy and the ledger: nothing else.
 
-use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
+use jiff::civil::Date;
 use ledger::{History, State};
 use privacy::{Budget, conversion};
 use publication::dimension::{DAY_TYPES, Dimension};
-use publication::grid::Grid;
 use publication::product::{People, Properties, RESIDENTS};
 use publication::{Manifest, MarginalRecord, Publication, Row, Share};
-use publication::{Measure, Ratio, Sheet};
+use publication::{Measure, Ratio, Weighted};
 use reference::{Geography, Level, SiteList};
 
 use pages::report::{
@@ -19,6 +18,7 @@ use pages::report::{
 };
 use planning::policy::{self, Policy};
 
+use super::page_estimates::PageEstimates;
 use super::tables::{Tables, shapes};
 
 /// What a page shows in addition to the releases themselves.
@@ -46,19 +46,63 @@ pub struct Account<'page> {
 /// The page of one release or of several of one period.
 #[must_use]
 pub fn overview(title: &str, publications: &[Publication], account: Account<'_>) -> Report {
-    let publications = &*with_hidden_neighbours(publications);
+    page_of(title, publications, &[], &BTreeSet::new(), account)
+}
+
+/// As [`overview`], of the adult population if each release has its weighted figures beside it; else of customers.
+#[must_use]
+pub fn overview_weighted(
+    title: &str,
+    releases: &[Publication],
+    weighted: &[Option<Weighted>],
+    account: Account<'_>,
+) -> Report {
+    page_of(
+        title,
+        releases,
+        &weighted.iter().flatten().collect::<Vec<_>>(),
+        &BTreeSet::new(),
+        account,
+    )
+}
+
+/// The same in a month with some holidays.
+pub(crate) fn page_of(
+    title: &str,
+    publications: &[Publication],
+    weighted: &[&Weighted],
+    holidays: &BTreeSet<Date>,
+    account: Account<'_>,
+) -> Report {
+    let is_weighted = weighted.len() == publications.len();
+    let estimated = PageEstimates::of(
+        publications,
+        if is_weighted { weighted } else { &[] },
+        holidays,
+        account.policy,
+    );
+    // A release that was paid for is published even if its page has no figures.
+    let failure = estimated
+        .as_ref()
+        .err()
+        .map(|cause| format!("This page lacks its figures: {}.", cause.what()));
+    let PageEstimates { releases, all_residents } = estimated.unwrap_or_default();
     let tables = |product: &str| {
-        let sheet = &publications.iter().find(|it| it.manifest.product == product)?.sheet;
-        Some(Tables { sheet, families: &account.policy.product(product).ok()?.families })
+        let restated =
+            releases.iter().find(|restated| restated.release.manifest.product == product)?;
+        Some(Tables {
+            sheet: &restated.release.sheet,
+            families: &account.policy.product(product).ok()?.families,
+        })
     };
     let manifests: Vec<&Manifest> = publications.iter().map(|it| &it.manifest).collect();
     let geography = &*account.policy.geography;
-    let residents = tables(RESIDENTS).map(|it| residents(it, geography));
+    let residents = tables(RESIDENTS).map(|tables| residents(tables, all_residents, geography));
     let hourly = ["present_population", "presence"].into_iter().filter_map(|name| {
         Some(presence(tables(name)?, Properties::of(name).people == People::ActivePhones))
     });
     let presence: Vec<Presence> = hourly.flatten().filter(|it| !it.cells.is_empty()).collect();
-    let explorer = super::explorer::explorer(publications, geography, account.names);
+    let explorer = super::explorer::explorer(&releases, geography, account.names);
     // Outlines lie under flows and rings.
     let is_mapped = |it: &Figures| {
         it.keys.get(1).is_some_and(|it| it.level.is_some() || it.name == "home_distance")
@@ -82,15 +126,16 @@ pub fn overview(title: &str, publications: &[Publication], account: Account<'_>)
         title: title.to_owned(),
         about: about(&manifests),
         grounds: account.grounds,
-        weighted: false,
+        weighted: is_weighted,
         covers: manifests.iter().find_map(|it| it.covers_in(|code| named(geography, code))),
         omissions: manifests
             .iter()
             .flat_map(|it| publication::omissions(it))
             .chain(manifests.iter().find_map(|it| Some(publication::WebMethod::of(it)?.quality())))
             .chain(outages)
+            .chain(failure)
             .collect(),
-        source: source(title, publications, account.instance),
+        source: source(title, publications, account.instance, is_weighted),
         synthetic: account.synthetic,
         generated_by: account.program.to_owned(),
         instance: account.instance.to_owned(),
@@ -99,12 +144,10 @@ pub fn overview(title: &str, publications: &[Publication], account: Account<'_>)
         residents,
         presence,
         web: tables("web_audience").map(|it| web(it, account.sites, geography)),
-        movement: publications
+        movement: releases.iter().flat_map(|it| super::movement::tables(it, geography)).collect(),
+        audience: releases
             .iter()
-            .flat_map(|it| super::movement::tables(it, geography))
-            .collect(),
-        audience: publications
-            .iter()
+            .map(|restated| &restated.release)
             .filter_map(|it| Some((tables(&it.manifest.product)?, &it.metrics)))
             .flat_map(|(tables, metrics)| super::audience::pictures(tables, metrics, geography))
             .collect(),
@@ -118,38 +161,21 @@ pub fn overview(title: &str, publications: &[Publication], account: Account<'_>)
     }
 }
 
-/// The releases with the hidden cells that their charts show as gaps.
-fn with_hidden_neighbours(releases: &[Publication]) -> Cow<'_, [Publication]> {
-    if releases.iter().all(|it| !it.manifest.files.contains_key(Grid::FILE)) {
-        return Cow::Borrowed(releases);
-    }
-    let completed = releases.iter().map(|Publication { path, manifest, sheet, metrics }| {
-        let sheet = match Grid::read(&|it| std::fs::read(it), path, manifest) {
-            Ok(Some(grid)) => grid.with_hidden_neighbours(sheet, manifest),
-            Ok(None) => sheet.clone(),
-            // A chart without its gaps would put figures in the wrong places.
-            Err(_) => Sheet { rows: Vec::new(), ..sheet.clone() },
-        };
-        Publication {
-            path: path.clone(),
-            manifest: manifest.clone(),
-            sheet,
-            metrics: metrics.clone(),
-        }
-    });
-    Cow::Owned(completed.collect())
-}
-
 /// The citation of a single release, and its files of figures.
 fn source(
     title: &str,
     publications: &[Publication],
     by: &str,
+    is_weighted: bool,
 ) -> Option<(String, Vec<&'static str>)> {
     let [Publication { manifest, metrics, .. }] = publications else { return None };
     let year = manifest.created.get(..4).unwrap_or_default();
     let citation = format!("{by} ({year}). {title} [data set]. Release {}.", manifest.id);
-    let files = ["data.csv"].into_iter().chain((!metrics.rows.is_empty()).then_some("metrics.csv"));
+    let files = is_weighted
+        .then_some(Weighted::FILE)
+        .into_iter()
+        .chain(["data.csv"])
+        .chain((!metrics.rows.is_empty()).then_some("metrics.csv"));
     Some((citation, files.collect()))
 }
 
@@ -213,9 +239,13 @@ fn place_name(geography: &Geography, code: &str) -> String {
     place.map_or_else(|| code.to_owned(), |it| it.name.clone())
 }
 
-fn residents(tables: Tables<'_>, geography: &Geography) -> Residents {
+fn residents(
+    tables: Tables<'_>,
+    of_all_areas: Vec<PyramidGroup>,
+    geography: &Geography,
+) -> Residents {
     let pyramid = [Dimension::Area, Dimension::GenderPlus, Dimension::AgeBand];
-    Residents {
+    let mut residents = Residents {
         districts: tables
             .by(&[Dimension::District])
             .map(|(keys, row)| DistrictPeople { code: keys[0].to_owned(), people: row.people })
@@ -230,7 +260,11 @@ fn residents(tables: Tables<'_>, geography: &Geography) -> Residents {
                 people: row.people,
             })
             .collect(),
+    };
+    if residents.pyramid.iter().any(|group| group.area != residents.pyramid[0].area) {
+        residents.pyramid.extend(of_all_areas);
     }
+    residents
 }
 
 /// Who was there on an average day, if that was measured, and who was seen at least once.
@@ -287,7 +321,7 @@ const WEB_ROWS_MAX: usize = 1_000;
 
 fn web(tables: Tables<'_>, sites: &SiteList, geography: &Geography) -> Web {
     let all = |rows| tables.of_rows(rows).by(&[]).find_map(|(_, row)| row.people);
-    let (base, category_base) = (all(Dimension::Site), all(Dimension::Category));
+    let base = all(Dimension::Site).or_else(|| all(Dimension::Category));
     let kinds = [
         (WebKind::Site, Dimension::Site),
         (WebKind::Brand, Dimension::Brand),
@@ -302,7 +336,7 @@ fn web(tables: Tables<'_>, sites: &SiteList, geography: &Geography) -> Web {
             it.people.is_some() || it.groups.iter().any(|it| it.composition.is_some())
         });
     }
-    Web { base, category_base, left_out: listed - rows.len(), rows }
+    Web { base, category_base: None, left_out: listed - rows.len(), rows }
 }
 
 fn web_rows(

@@ -97,7 +97,7 @@ pub(super) struct Executor<'executor> {
 }
 
 /// A release, and its figures of the population.
-pub(super) type Figures<'own> = (&'own mut Publication, Option<&'own Weighted>);
+pub(super) type Figures<'own> = (&'own Publication, Option<&'own Weighted>);
 
 /// Makes the page of a product's release, and leaves the release as it was.
 pub(super) type Page<'page> = &'page dyn Fn(Figures<'_>, &History) -> String;
@@ -215,7 +215,7 @@ impl Executor<'_> {
             }
             let mut publication =
                 Publication { path: draft.path().to_owned(), manifest, sheet, metrics };
-            let page = page((&mut publication, weighted.as_ref()), self.ledger.history());
+            let page = page((&publication, weighted.as_ref()), self.ledger.history());
             draft.write("report.html", page.as_bytes(), &mut publication.manifest)?;
             (Publication { path, ..publication }, unweighted)
         } else {

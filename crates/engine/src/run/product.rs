@@ -139,7 +139,7 @@ impl Run<'_> {
         };
         let census = vault.population()?.map(|it| (it.census(&snapshot.geography), since));
         let (title, names) = (format!("{product} {}", snapshot.period), vault.names()?);
-        let page = |release: Figures<'_>, history: &History| {
+        let page = |(release, weighted): Figures<'_>, history: &History| {
             let account = Account {
                 instance: &self.instance.config.name,
                 program: self.program,
@@ -151,7 +151,14 @@ impl Run<'_> {
                 truth: None,
                 names: &names,
             };
-            report::render(&page_of(&title, release, account))
+            let releases = std::slice::from_ref(release);
+            report::render(&page_of(
+                &title,
+                releases,
+                weighted.as_slice(),
+                &snapshot.holidays,
+                account,
+            ))
         };
         let asked = Asked { partner, census, page: Some(&page), reason, growth, batch };
         self.release((vault, snapshot), plan, ledger, asked)

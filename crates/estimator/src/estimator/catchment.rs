@@ -44,6 +44,7 @@ pub struct Catchment<'published> {
     pub pools: PoolMembers,
     /// Whether its residents cannot be told apart, as in an own zone or where they lie in a pool.
     pub has_residents: bool,
+    picked_core: f64,
 }
 
 /// A table of places by home, with the totals and pools of its release.
@@ -104,6 +105,7 @@ impl<'published> Estimator<'published> {
                     homes,
                     pools,
                     has_residents,
+                    picked_core: self.model.chosen.picked_core,
                 }));
             }
         }
@@ -254,7 +256,12 @@ impl Catchment<'_> {
     /// The percentage of the core.
     #[must_use]
     pub fn core_share(&self) -> Estimate {
-        Estimate::joint_share(self.core().to_vec())
+        let mut share = Estimate::joint_share(self.core().to_vec());
+        share.quantity = share.quantity.map(|percent| {
+            let outside = 100.0 - percent.value();
+            percent.with_error(Source::named("picked core"), self.picked_core * outside, 0.0)
+        });
+        share
     }
 
     /// Whether the core has its 70 %.

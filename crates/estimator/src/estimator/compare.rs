@@ -179,11 +179,14 @@ impl<'published> Estimator<'published> {
             Err(obstacle) => return Ok(Err(obstacle)),
         };
         self.allow_for_crowds_next_door(now, other, answer, &mut pairs)?;
-        // Residents come from the customer file, which sees everybody alike.
-        if first.days().is_some() {
-            let chosen = &self.model.chosen;
-            #[expect(clippy::iter_over_hash_type, reason = "each is changed by itself")]
-            for Pair { before, now, .. } in pairs.values_mut() {
+        let chosen = &self.model.chosen;
+        #[expect(clippy::iter_over_hash_type, reason = "each is changed by itself")]
+        for Pair { before, now, .. } in pairs.values_mut() {
+            for side in [&mut *before, &mut *now] {
+                *side = side.clone().with_noise_times(chosen.picked_change);
+            }
+            // Residents come from the customer file, which sees everybody alike.
+            if first.days().is_some() {
                 let of_size = chosen.size_of_change * (now.value() / before.value()).ln().abs();
                 *now = now
                     .clone()

@@ -126,11 +126,13 @@ impl<'published> Estimator<'published> {
             let estimate = self.estimate_of(&origin, cell, unit, small_at_most);
             if let Some(days) = days { estimate.times(days) } else { estimate }
         };
-        Ok(cells.into_iter().map(estimate).collect())
+        let mut estimates: Vec<Estimate> = cells.into_iter().map(estimate).collect();
+        self.take_out_crowds_next_door(layout, &mut estimates)?;
+        Ok(estimates)
     }
 
     /// `small_at_most` is the most customers that a hidden cell has, if that is known.
-    fn estimate_of(
+    pub(crate) fn estimate_of(
         &self,
         origin: &Origin<'_>,
         cell: Cell,

@@ -214,10 +214,7 @@ impl<'published> Estimator<'published> {
         {
             let basis = basis.of(release);
             for table in self.open(release, basis)? {
-                let has_any =
-                    |keys: &[Dimension]| keys.iter().any(|key| table.keys().contains(key));
-                let fits = (reading.needs.is_empty() || has_any(reading.needs))
-                    && !has_any(reading.refuses);
+                let fits = reading.fits(table.keys());
                 // These two kinds of table hold what others leave over.
                 let is_remainder =
                     table.name().contains("_other_in_") || table.name().ends_with("_clipped");
@@ -232,7 +229,7 @@ impl<'published> Estimator<'published> {
         Ok(layouts)
     }
 
-    fn open(&self, release: &Manifest, basis: Basis) -> Result<Vec<Rc<dyn Table>>> {
+    pub(super) fn open(&self, release: &Manifest, basis: Basis) -> Result<Vec<Rc<dyn Table>>> {
         let key = (release.id.clone(), basis);
         if let Some(tables) = self.opened.borrow().get(&key) {
             return Ok(tables.clone());

@@ -123,7 +123,16 @@ impl<'published> Estimator<'published> {
             request.when = When::Month(release.period.parse()?);
         }
         request.basis = answer.basis;
-        let Some(other) = self.count(&request, product)? else { return Ok(None) };
+        // A divisor of the same release has the same people and bounds, and is the same for every reader of that release.
+        let same = Some(release.product.as_str());
+        let is_measured_beside = self
+            .choose(&request, same)?
+            .first()
+            .is_some_and(|layout| layout.keys_to_add(&request).is_empty());
+        let Some(other) = self.count(&request, product.or(same.filter(|_| is_measured_beside)))?
+        else {
+            return Ok(None);
+        };
         let has_same_days =
             other.releases[0].days().is_none_or(|days| Some(days) == release.days());
         if other.basis != answer.basis

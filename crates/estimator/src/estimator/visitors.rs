@@ -30,6 +30,11 @@ pub(super) struct Division {
 }
 
 impl Division {
+    /// In an authority, a person may be a worker of one district and a visitor of another.
+    fn has_totals(self) -> bool {
+        self.place_key != Dimension::PresentLad || self.key == Dimension::VisitFrequency
+    }
+
     /// How a table divides visitors, if it does.
     pub fn of(request: &Request, layout: &Layout<'_>) -> Option<Self> {
         let residents = request.measure.counted().residents;
@@ -49,6 +54,28 @@ impl Division {
     }
 }
 
+impl Layout<'_> {
+    /// Whether a request would get other figures from a reader who also had the tables that are `absent`: those of a
+    /// better product, or the totals to which its visitors are scaled.
+    pub(crate) fn gives_way_to(
+        &self,
+        request: &Request,
+        is_absent: &dyn Fn(&str, &[Dimension]) -> bool,
+    ) -> bool {
+        let mut better = request.measure.counted().readings.iter().take_while(|reading| {
+            (reading.product, reading.column) != (self.reading.product, self.reading.column)
+        });
+        let lacks_totals = |division: Division| {
+            let mut totals =
+                VISITORS.counted().readings.iter().filter(|reading| reading.needs.is_empty());
+            division.has_totals()
+                && totals.any(|reading| is_absent(reading.product, &[division.place_key]))
+        };
+        better.any(|reading| reading.fits(self.keys()) && is_absent(reading.product, self.keys()))
+            || Division::of(request, self).is_some_and(lacks_totals)
+    }
+}
+
 impl<'published> Estimator<'published> {
     /// Scales the cells without residents to the visitors of their place, where those are published. Returns the
     /// releases of these totals.
@@ -65,13 +92,12 @@ impl<'published> Estimator<'published> {
             .by(place_key)
             .during(When::Month(layout.release.period.parse()?));
         of_places.basis = layout.basis;
-        // In an authority, a person may be a worker of one district and a visitor of another.
-        let has_totals = place_key != Dimension::PresentLad || key == Dimension::VisitFrequency;
         let of_totals = of_places.clone().of(&VISITORS);
         // Without footfall, the total is itself a sum of such parts, and would be scaled to itself without end.
         let layouts = self.choose(&of_totals, None)?;
         let is_whole = layouts.iter().all(|layout| Division::of(&of_totals, layout).is_none());
-        let totals = if has_totals && is_whole { self.count(&of_totals, None)? } else { None };
+        let totals =
+            if division.has_totals() && is_whole { self.count(&of_totals, None)? } else { None };
         let totals = totals.filter(|totals| {
             let release = totals.releases[0];
             totals.basis == layout.basis

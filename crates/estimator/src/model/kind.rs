@@ -1,13 +1,16 @@
 //! What decides the error of a cell of stays or trips: its kind, and its bands and places. All follows from its labels.
 
+use std::ops::Range;
+
 use jiff::civil::{Date, Weekday};
 use publication::dimension::bands::STAYERS;
-use publication::dimension::{Dimension, dayparts};
+use publication::dimension::{DAY_TYPES, Dimension, dayparts};
 use publication::model::Role;
 use publication::product::Rows;
 use publication::{Inference, Measure, View};
 use serde::{Deserialize, Serialize};
 
+use super::borders::follows_towns;
 use super::{Origin, PARTS, is_place};
 use crate::published::Cell;
 use crate::quantity::Source;
@@ -57,7 +60,12 @@ pub struct Traits {
     /// The source of each part of its error.
     pub sources: [Source; PARTS],
     pub(super) is_banded: bool,
-    pub(super) is_in_evening: bool,
+    pub(super) is_timed: bool,
+    pub(super) is_in_district: bool,
+    pub(super) cuts_through_town: bool,
+    pub(super) is_in_daytime: bool,
+    pub(super) is_at_fringe: bool,
+    pub(super) is_at_weekend: bool,
     pub(super) is_at_night: bool,
     pub(super) is_in_small_place: bool,
     pub(super) is_of_pair: bool,
@@ -80,9 +88,14 @@ const BANDS: [Dimension; 9] = {
     ]
 };
 
-/// The hours from which the night has ended, and the evening has begun.
+/// The hour from which the night has ended.
 const MORNING: u8 = 6;
-const EVENING: u8 = 20;
+
+/// The hours in which many people are out, and those in which most stays are brief.
+const BUSY_HOURS: Range<u8> = 8..20;
+const DAYTIME: Range<u8> = 10..20;
+
+const WORKING_DAYS: &str = "working days";
 
 /// The labels of a cell.
 struct Labels<'cell> {
@@ -144,7 +157,7 @@ impl Traits {
         let kind_of_day = match day.map(Date::weekday) {
             Some(Weekday::Saturday) => "saturdays",
             Some(Weekday::Sunday) => "sundays",
-            _ => "other days",
+            _ => WORKING_DAYS,
         };
         Some(Self {
             kind,
@@ -162,10 +175,26 @@ impl Traits {
                 origin.source(method.of("passing").of(&release.period), cell, |key| !is_group(key)),
                 origin.source(method.of("group"), cell, |key| key != Dimension::Day),
             ],
-            is_banded: is_of_movement && origin.keys.iter().copied().any(is_band),
-            is_in_evening: hour.is_some_and(|hour| hour >= EVENING),
+            is_banded: is_of_movement
+                && origin.keys.iter().any(|key| {
+                    is_band(*key) && !matches!(key, Dimension::Hour | Dimension::Daypart)
+                }),
+            is_timed: hour.is_some(),
+            is_in_district,
+            cuts_through_town: is_in_district
+                && labels.places().any(|(key, code)| {
+                    is_district(key) && !(release.levels.is_empty() && follows_towns(code))
+                }),
+            is_in_daytime: labels
+                .of(Dimension::Daypart)
+                .and(hour)
+                .is_some_and(|hour| DAYTIME.contains(&hour)),
+            is_at_fringe: hour.is_some_and(|hour| hour >= MORNING && !BUSY_HOURS.contains(&hour)),
+            is_at_weekend: is_of_movement
+                && (kind_of_day != WORKING_DAYS
+                    || labels.of(Dimension::DayType) == Some(DAY_TYPES[1])),
             is_at_night: hour.is_some_and(|hour| hour < MORNING),
-            // Postcode districts and authorities follow towns. Census areas, hexagons and drawn zones cut through them.
+            // Census areas, hexagons and drawn zones are hardly larger than what a mast serves.
             is_in_small_place: is_by_mast && (has_hexagons || is_in_zone)
                 || is_in_district && !release.levels.is_empty(),
             // A home and a workplace are each found from many days.
@@ -249,6 +278,19 @@ impl Kind {
         } else {
             Self::AllSeen
         }
+    }
+
+    /// Whether its figures were weighted for silences when they were measured.
+    pub(super) const fn is_weighted(self) -> bool {
+        matches!(
+            self,
+            Self::Stays
+                | Self::Trips
+                | Self::Kilometres
+                | Self::DailyVisitors
+                | Self::DifferentVisitors
+                | Self::Commuters
+        )
     }
 
     /// Kinds of one family err together: kilometres are those of the trips that were found.

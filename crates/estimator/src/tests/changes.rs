@@ -101,6 +101,57 @@ fn a_crowd_is_a_finding_in_its_own_district_and_not_next_door() {
 }
 
 #[test]
+fn a_crowd_next_door_is_taken_out_of_a_date_and_nothing_else_is() {
+    let mut rng = fastrand::Rng::with_seed(2);
+    for _ in 0..10 {
+        // On the day of a match, everybody else goes out a little less.
+        let (crowd, spill, level) =
+            (30_000.0 + 40_000.0 * rng.f64(), 0.3 * rng.f64(), 1.0 - 0.15 * rng.f64());
+        let visits = |spill: f64, crowd: f64, place: &str| {
+            let counted = |place: &str, day: Date| match (place, day.day()) {
+                ("LU3", 14) => level * habit(day) + crowd,
+                ("LU2" | "LU4", 14) => level * habit(day) + spill,
+                (_, 14) => level * habit(day),
+                _ => habit(day),
+            };
+            let request =
+                Request::new(&VISITS).only(D::PresentIn, [place]).during(days("2026-10-14", 1));
+            Operator::of([Release::footfall("2026-10", "1-21", counted)])
+                .one(&request)
+                .figure()
+                .unwrap()
+        };
+        for place in DISTRICTS {
+            let (found, truth) = (visits(spill * crowd, crowd, place), visits(0.0, crowd, place));
+            assert!((found.value / truth.value - 1.0).abs() < 0.05, "{place}: {found:?} {truth:?}");
+        }
+        let by_itself = visits(spill * crowd, 0.0, "LU2").value;
+        assert!(
+            by_itself - visits(0.0, 0.0, "LU2").value > 0.85 * spill * crowd,
+            "a rise without a crowd next door stays"
+        );
+        assert!(visits(spill * crowd, crowd, "LU2").high > Some(by_itself), "two crowds can meet");
+    }
+}
+
+#[test]
+fn a_reader_who_sees_no_neighbour_is_told_of_a_weeks_rise_and_not_of_a_days() {
+    let is_called = |risen: std::ops::RangeInclusive<i8>, period| {
+        let visitors = |place: &str, day: Date| {
+            f64::from(place == "LU2")
+                * habit(day)
+                * if risen.contains(&day.day()) { 1.25 } else { 1.0 }
+        };
+        let mut operator = Operator::of([Release::footfall("2026-10", "1-21", visitors)]);
+        operator.sees_some_places_only = true;
+        change(&operator, Request::new(&VISITS).during(period), "LU2").is_clear()
+    };
+    assert!(
+        is_called(12..=18, days("2026-10-12", 7)) && !is_called(14..=14, days("2026-10-14", 1))
+    );
+}
+
+#[test]
 fn a_new_census_or_method_is_a_break_and_no_change() {
     fn weigh(release: &mut Release, census: &str) {
         release.manifest.files.insert(Weighted::PARQUET.to_owned(), String::new());

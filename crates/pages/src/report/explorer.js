@@ -2,7 +2,7 @@
 
 const explorer = data.explorer ?? {};
 const spotOf = (level, code) => explorer.spots.find(it => it.level === level && it.code === code);
-const plain = text => text[0].toUpperCase() + text.slice(1).replaceAll("_", " ");
+const plain = text => text[0].toUpperCase() + text.slice(1).replace("_estimated", "").replaceAll("_", " ");
 const weekdays = ["Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday", "Sunday"];
 const weekdayOf = date => (new Date(date).getUTCDay() + 6) % 7;
 // The instant at which a part of the day, such as "06-10", is counted.
@@ -12,9 +12,14 @@ const titles = {
   outage_share: "Masts’ time lost to outages or sensitive places",
   segment: "Who is there", zone_segment: "Who is there", zone_arrivals: "Who arrives", dwell: "How long they stay", visit_frequency: "How often they come", home_distance: "How far they live",
   area: "Where they live", lad: "Where they live", district: "Where they live", also_in: "Where else they stay", also_in_lad: "Where else they stay",
-  unique_visitors: "People who stayed, residents too", visits: "Stays", visits_per_person: "Stays per person", median_dwell: "Median stay, minutes", returning_share: "Came on several days", visitor_to_resident_ratio: "Others per resident", move: "People who moved house", outflow: "Trips that begin here", inflow: "Trips that end here",
+  unique_visitors: "People who stayed, residents too", visits: "Stays", visits_per_person: "Stays per customer seen", median_dwell: "Median stay of customers seen, minutes", returning_share: "Customers seen on several days", visitor_to_resident_ratio: "Others seen per resident", move: "People who moved house", outflow: "Trips that begin here", inflow: "Trips that end here",
 };
-const units = { average_day: "People on an average day", people: "People", rows: "Stays or trips", calls: "Calls", texts: "Texts", megabytes: "Megabytes" };
+const units = {
+  people: "People", visitors: "Visitors", daily_visitors: "Visitors on an average day", present: "People present", present_on_any_day: "People there on at least one day",
+  stays: "Stays", trips: "Trips", daily_trips: "Trips on an average day", travellers: "Travellers", commuters: "Commuters",
+  people_seen: "People seen", people_estimated: "People", average_day_estimated: "People on an average day", rows_estimated: "Stays or journeys",
+  calls_estimated: "Calls", texts_estimated: "Texts", megabytes_estimated: "Megabytes",
+};
 
 /** How the numbers of a measure are written. */
 function writer(measure) {
@@ -60,7 +65,7 @@ function startExplorer() {
 
 /** The place with the most people among those that pass a test. */
 function busiestSpot(test) {
-  const cells = explorer.figures.filter(it => it.measure === "people").flatMap(({ keys: [key], cells }) => cells.map(([where, it]) => [key.level, key.labels[where[0]], it[0]]));
+  const cells = explorer.figures.filter(it => !it.is_derived).flatMap(({ keys: [key], cells }) => cells.map(([where, it]) => [key.level, key.labels[where[0]], it[0]]));
   const allowed = new Set(explorer.spots.filter(test).map(it => `${it.level} ${it.code}`));
   const best = cells.reduce((best, it) => allowed.has(`${it[0]} ${it[1]}`) && it[2] > best[2] ? it : best, ["", "", 0]);
   return spotOf(best[0], best[1]);
@@ -73,7 +78,7 @@ function drawCards() {
   const chosen = { district, lad: spotOf("lad", asked?.lad), [asked?.level]: asked };
   const views = explorer.figures.map(it => viewOf(it, chosen[it.keys[0].level])).filter(it => it?.cells.length);
   // A table is drawn once, by the first measure that gives a picture: its average day, its stays or trips, its people.
-  const main = views.filter(it => !it.is_derived && it.measure in units && !(it.measure === "rows" && /segment|frequency/.test(it.table)));
+  const main = views.filter(it => !it.is_derived && it.measure in units && !(it.measure === "stays" && /segment|frequency/.test(it.table)));
   const tables = main.filter((it, order) => main.findIndex(other => other.table === it.table) === order);
   const of = (view, measure) => views.find(it => it.table === view.table && it.measure === measure);
   const shares = views.filter(it => it.rest.length === 1 && /^(penetration|trips_a_day_share|radius_share)$/.test(it.measure));
@@ -81,7 +86,7 @@ function drawCards() {
   const firstDrawn = ({ table }) => main.filter(it => it.table === table).map(drawn).find(it => it.length) ?? [];
   const cards = [...tables.flatMap(firstDrawn), ...shares.flatMap(drawn)];
   const focus = document.activeElement?.id;
-  const repeats = it => !it.is_derived && of(it, { people: "unique_visitors", rows: "visits" }[it.measure]);
+  const repeats = it => !it.is_derived && (of(it, { people: "unique_visitors", stays: "visits" }[it.measure]) || it.measure.endsWith("_seen"));
   const tiles = views.filter(it => !it.rest.length && !repeats(it)).map(tile);
   put("cards", tiles.length && h("div", { class: "hero" }, h("dl", { class: "tiles" }, tiles)), selects(tables), h("div", { class: "panels" }, cards));
   if (focus && at(focus) !== document.activeElement) at(focus)?.focus();
@@ -89,7 +94,7 @@ function drawCards() {
   const leftOut = explorer.left_out ? ` The ${group(explorer.left_out)} places with the fewest people have no pictures here; the release’s data file has them.` : "";
   const lacking = shown.includes(asked?.name) ? "" : `This page has no figure of ${asked?.name} itself. `;
   const why = asked?.level === "lad" && shown.includes(district?.name) ? `${district.name} is its ${district.code === centre ? "central" : "busiest"} district. ` : "";
-  at("spot-status").textContent = lacking + why + (shown.length ? `Figures of ${shown.join(" and ")}. Bands and thin lines are 95% intervals; [c] or a gap is not published.` : whyHidden) + leftOut;
+  at("spot-status").textContent = lacking + why + (shown.length ? `Figures of ${shown.join(" and ")}. Bands and thin lines are 95% ranges; [c] or a gap is not published.` : whyHidden) + leftOut;
 }
 
 /** A card with a note, if outages touch figures of its table. */
@@ -113,7 +118,7 @@ function viewOf(figures, spot) {
 
 function tile({ measure, spot, get }) {
   const [it, show] = [get({}), writer(measure)];
-  return h("div", { class: "tile" }, h("dt", {}, `${titles[measure] ?? plain(measure)}, ${spot.name}`), h("dd", {}, h("b", {}, show(it[0])), `${show(it[1])} to ${show(it[2])}`));
+  return h("div", { class: "tile" }, h("dt", {}, `${titles[measure] ?? units[measure] ?? plain(measure)}, ${spot.name}`), h("dd", {}, h("b", {}, show(it[0])), interval(it, show)));
 }
 
 /** The chosen part of the day, and the chosen date: the newest unless another is asked for. */
@@ -137,9 +142,8 @@ function selects(tables) {
 function cardsOf(view, of) {
   const { rest, spot, get, key, measure } = view;
   const lost = labels => of("outage_share")?.get(labels);
-  const isTrip = /origin|destination/.test(view.keys[0].name);
-  const isOfAnyDay = measure === "people" && view.keys[0].name.startsWith("present") && (key("hour") || key("daypart"));
-  const unit = measure === "rows" ? isTrip ? "Trips" : "Stays" : isOfAnyDay ? "People seen on at least one day" : units[measure] ?? plain(measure);
+  const isOfAnyDay = /^(people|visitors)/.test(measure) && (key("hour") || key("daypart"));
+  const unit = (units[measure] ?? plain(measure)) + (isOfAnyDay ? " on at least one day" : "");
   if (key("day")) return datedCards(view, of);
   if (key("hour") && key("day_type") && rest.length === 2) {
     const lines = key("day_type").labels.map(day_type => [plain(day_type), key("hour").labels.map(hour => get({ hour, day_type })), key("hour").labels.map(hour => lost({ hour, day_type }))]).filter(([, all]) => all.some(Boolean));
@@ -153,18 +157,18 @@ function cardsOf(view, of) {
   const isPart = key("daypart") && rest.length === 2;
   const [other] = rest.filter(it => !isPart || it.name !== "daypart");
   if (!other || rest.length > 1 && !isPart) return [];
-  const when = isPart ? measure === "average_day" || view.keys[0].name.startsWith("present") ? `, at ${middleOf(chosenPart())}` : `, ${chosenPart()}` : "";
+  const when = isPart ? measure.startsWith("present") ? `, at ${middleOf(chosenPart())}` : `, ${chosenPart()}` : "";
   const figure = label => get({ [other.name]: label, daypart: isPart ? chosenPart() : label });
   if (other.level === view.keys[0].level && !other.name.startsWith("also")) return flowCards(view, other, unit + when, isPart);
   const title = `${titles[view.table] ?? (view.is_derived ? plain(measure) : titles[other.name] ?? plain(other.name === "daypart" ? view.table : other.name))}: ${spot.name}`;
   if (!other.level) {
     const mark = label => lost({ [other.name]: label, daypart: isPart ? chosenPart() : label }) ? " †" : "";
     const rows = other.labels.map(label => [(label === "new" ? "One day (new)" : plain(label)) + mark(label), figure(label)]);
-    if (other.name !== "home_distance") return [barPanel(title, view.is_derived ? "Share of its residents" : unit, rows, writer(measure))];
-    return [barPanel(title, "People by the distance from their home", rows)];
+    if (other.name !== "home_distance") return [barPanel(title, view.is_derived ? "Share of the customers who live there" : unit + when, rows, writer(measure))];
+    return [barPanel(title, `${unit} by the distance from their home`, rows)];
   }
   const places = other.labels.filter(it => figure(it) && !(other.name.startsWith("also") && it === spot.code)).sort((a, b) => figure(b)[0] - figure(a)[0]).slice(0, 8);
-  const note = measure === "penetration" ? "Share of each home area’s people who stayed there" : unit + when;
+  const note = measure === "penetration" ? "Share of each home area’s customers who were seen to stay there" : unit + when;
   const name = code => [spotOf(other.level, code)?.name ?? code, other.name === "area" ? ` (${code})` : ""].join("");
   return places.length ? [barPanel(title, note, places.map(it => [name(it), figure(it)]), writer(measure))] : [];
 }
@@ -211,19 +215,19 @@ function datedCards(view, of) {
     return baseline.some(Boolean) ? [marked, ["Baseline: median of four earlier weeks", baseline]] : [marked];
   };
   const mean = weekday => {
-    const own = series.filter((it, order) => it !== undefined && weekdayOf(days[order]) === weekday);
-    if (!own.length || own.includes(null)) return own.length ? null : undefined;
-    return total(own).map(it => it / own.length);
+    const day = loadedDays(view).find(date => weekdayOf(date) === weekday);
+    return day && (of("weekday_mean")?.get({ ...when, day }) ?? null);
   };
+  const counted = view.measure === "present" ? `People at ${instant}` : units[view.measure];
   const cards = [
-    chartPanel("lines", `By weekday in ${spot.name}`, `People at ${instant}, mean of the loaded days`, weekdays, [["People", weekdays.map((_, it) => mean(it))]], weekdays.map(it => it.slice(0, 3))),
-    chartPanel("lines", `Day by day in ${spot.name}`, `People at ${instant}; a blank day has no data`, days, withBaseline(["People", series], days.map(day => ({ ...when, day }))), days.map(it => it.slice(8))),
+    chartPanel("lines", `By weekday in ${spot.name}`, `${counted}, mean of the loaded days`, weekdays, [["People", weekdays.map((_, it) => mean(it))]], weekdays.map(it => it.slice(0, 3))),
+    chartPanel("lines", `Day by day in ${spot.name}`, `${counted}; a blank day has no data`, days, withBaseline(["People", series], days.map(day => ({ ...when, day }))), days.map(it => it.slice(8))),
   ];
   if (!slots) return cards;
   const [cells, instants] = [slots.labels.map(it => ({ day: date, [slots.name]: it })), slots.labels.map(it => it.includes("-") ? middleOf(it) : clock(it))];
   const uplifts = cells.map((it, order) => [instants[order], of("uplift")?.get(it)]).filter(it => it[1]);
   const [peak, most] = uplifts.reduce((best, it) => Math.abs(it[1][0]) > Math.abs(best[1][0]) ? it : best, uplifts[0] ?? []);
   const signed = value => `${value < 0 ? "−" : "+"}${group(Math.abs(value))} %`;
-  const note = most ? `The largest uplift is ${signed(most[0])} (${signed(most[1])} to ${signed(most[2])}) at ${peak}` : "People at each instant; a baseline needs four earlier weeks";
+  const note = most ? `The largest uplift among customers seen is ${signed(most[0])} (${signed(most[1])} to ${signed(most[2])}) at ${peak}` : "People at each instant; a baseline needs four earlier weeks";
   return [...cards, chartPanel("lines", `${weekdays[weekdayOf(date)]} ${date.replaceAll("-", "\u2011")} in ${spot.name}`, note, instants, withBaseline(["That day", cells.map(get)], cells))];
 }

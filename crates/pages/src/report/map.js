@@ -36,7 +36,7 @@ function breaksOf(measure) {
 function inWords(people) {
   if (people === undefined) return "not in this table";
   if (people === null) return `not published. ${whyHidden}`;
-  return `${group(people[0])} ${isOfPhones() ? "active phones" : "people"}, 95% interval ${interval(people)}${people[3] ? "; near the threshold, likely a little high" : ""}`;
+  return `${group(people[0])} ${isOfPhones() ? "active phones" : "people"}, 95% range ${interval(people)}${people[3] ? "; near the threshold, likely a little high" : ""}`;
 }
 
 function startMap() {

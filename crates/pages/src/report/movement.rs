@@ -15,7 +15,7 @@ const LISTED: usize = 15;
 pub struct Movement {
     /// The product and the table.
     pub title: String,
-    /// The headings of its keys.
+    /// The headings of its keys. One more than a cell has labels is that of its people, who are then no estimate.
     pub keys: Vec<String>,
     /// What it counts in addition to people, such as `Trips`, if anything.
     pub counted: Option<&'static str>,
@@ -80,13 +80,13 @@ pub struct Spot {
 pub struct Figures {
     /// The table.
     pub table: String,
-    /// The column of `data.csv`, or the metric.
+    /// The estimator's measure; else the column of `data.csv`, with `_estimated` or `_seen`; or the metric.
     pub measure: String,
     /// Whether it is a metric.
     pub is_derived: bool,
     /// Its keys; the first is the place that it is about.
     pub keys: Vec<Key>,
-    /// For each published cell the position of its label in each key, then its value and interval.
+    /// For each published cell the position of its label in each key, then its value and range.
     pub cells: Vec<(Vec<usize>, publication::Ratio)>,
 }
 
@@ -106,9 +106,11 @@ pub(super) fn largest(table: &Movement) -> Value {
     let mut cells: Vec<&MovementCell> = table.cells.iter().collect();
     cells.sort_by_key(|it| Reverse(it.people.value));
     cells.truncate(LISTED);
+    let keys = cells.first().map_or(0, |cell| cell.labels.len()).min(table.keys.len());
     context! {
         title => table.title.as_str(),
-        headings => Value::from(Serde(&table.keys)),
+        headings => Value::from(Serde(&table.keys[..keys])),
+        seen => table.keys.get(keys).map(String::as_str),
         counted => table.counted,
         quality => table.quality.as_deref(),
         published => table.cells.len(),

@@ -5,7 +5,9 @@ const data = JSON.parse(document.getElementById("data").textContent) || {};
 const at = id => document.getElementById(id);
 const svgSpace = document.querySelector("svg").namespaceURI;
 const group = value => Math.round(value).toLocaleString("en-GB");
-const interval = it => `${group(it[1])} to ${group(it[2])}`;
+// The upper end of a lower bound is the largest number, or none.
+const upperEnd = figure => figure?.[2] != null && figure[2] < 1e18 ? figure[2] : undefined;
+const interval = (figure, show = group) => upperEnd(figure) === undefined ? `at least ${show(figure[1])}` : `${show(figure[1])} to ${show(figure[2])}`;
 const floor = data.headline?.floor ?? 50;
 const whyHidden = `Fewer than ${floor} people, or noise put it under the threshold, or it would have revealed such a group. Which of these is not known.`;
 // What is counted by the hour, by measure: present people and active phones, on an average day and on at least one day.
@@ -78,13 +80,13 @@ function choices(key, options) {
 }
 
 /** A figure is [value, lower end, upper end]; `null` is not published, and `undefined` has no data. */
-const written = (it, show = group) => it ? `${show(it[0])} (${show(it[1])} to ${show(it[2])})` : it === null ? "[c]" : "[x]";
+const written = (it, show = group) => it ? `${show(it[0])} (${interval(it, show)})` : it === null ? "[c]" : "[x]";
 
 function panel(title, note, ...parts) { return h("section", { class: "panel" }, h("h3", {}, title), h("p", { class: "note" }, note), parts); }
 
 /** A chart over `labels` with its table; each of `series` is [name, figure for each label]. */
 function chartPanel(kind, title, note, labels, series, ticks = labels) {
-  const cell = (name, it, lost) => h("td", { class: "number", "data-series": name, "data-value": it?.[0], "data-lo": it?.[1], "data-hi": it?.[2], "data-outage": lost?.[0] }, written(it), lost ? "†" : null);
+  const cell = (name, it, lost) => h("td", { class: "number", "data-series": name, "data-value": it?.[0], "data-lo": it?.[1], "data-hi": upperEnd(it), "data-outage": lost?.[0] }, written(it), lost ? "†" : null);
   const table = h("table", {}, h("thead", {}, h("tr", {}, h("td"), series.map(([name]) => h("th", { scope: "col", class: "number" }, name)))),
     h("tbody", {}, labels.map((label, order) => h("tr", { "data-tick": ticks[order] }, h("th", { scope: "row" }, label), series.map(([name, all, lost]) => cell(name, all[order], lost?.[order]))))));
   return panel(title, note, h("div", { class: "chart", "data-chart": kind, "aria-hidden": "true" }),
@@ -94,10 +96,10 @@ function chartPanel(kind, title, note, labels, series, ticks = labels) {
 
 /** Bars from zero with their intervals; `rows` are [label, figure]. */
 function barPanel(title, note, rows, show = group, ...more) {
-  const largest = Math.max(...rows.map(([, it]) => it?.[2] ?? 0)), x = value => `${100 * value / largest}%`;
-  const bar = it => s("svg", { "aria-hidden": "true" }, s("rect", { class: "column", height: "100%", width: x(it[0]) }), s("line", { class: "whisker", x1: x(it[1]), x2: x(it[2]), y1: "50%", y2: "50%" }));
+  const largest = Math.max(...rows.map(([, it]) => upperEnd(it) ?? it?.[0] ?? 0)), x = value => `${100 * value / largest}%`;
+  const bar = it => s("svg", { "aria-hidden": "true" }, s("rect", { class: "column", height: "100%", width: x(it[0]) }), s("line", { class: "whisker", x1: x(it[1]), x2: x(upperEnd(it) ?? largest), y1: "50%", y2: "50%" }));
   const row = ([label, it]) => h("tr", {}, h("th", { scope: "row" }, label), h("td", { class: "meters" }, it && bar(it)),
-    h("td", { class: "number" }, it ? [show(it[0]), h("span", { class: "range" }, `${show(it[1])} to ${show(it[2])}`)] : written(it)));
+    h("td", { class: "number" }, it ? [show(it[0]), h("span", { class: "range" }, interval(it, show))] : written(it)));
   return panel(title, note, ...more, h("table", { class: "ranked" }, h("tbody", {}, rows.map(row))));
 }
 
@@ -107,31 +109,19 @@ function put(id, ...parts) {
   document.dispatchEvent(new Event("updated"));
 }
 
-/** Residents by gender and age. All areas together are what was measured, else their sum if each is published. */
+/** Residents by gender and age. */
 function startPyramid() {
   const groups = data.residents.pyramid, bands = [...new Set(groups.map(it => it.age_band))];
   const areas = new Map(groups.filter(it => it.area).map(it => [it.area, it.area_name || it.area]));
-  const isMeasured = groups.some(it => !it.area);
-  const options = areas.size > 1 || isMeasured ? [["*", "All areas together"], ...areas] : [...areas];
-  const people = (gender, band, area) => {
-    const rows = groups.filter(it => it.gender === gender && it.age_band === band);
-    if (area !== "*" || isMeasured) return rows.find(it => (it.area || "*") === area)?.people;
-    return rows.some(it => !it.people) ? null : total(rows.map(it => it.people));
-  };
+  const options = groups.some(it => !it.area) ? [["*", "All areas together"], ...areas] : [...areas];
+  const people = (gender, band, area) => groups.find(it => it.gender === gender && it.age_band === band && (it.area || "*") === area)?.people;
   const series = area => ["F+", "M+"].map(gender => [gender, bands.map(band => people(gender, band, area))]);
   const published = ([area]) => series(area).flatMap(it => it[1]).filter(Boolean).length;
   if (!options.some(([area]) => area === state.area)) state.area = d3.greatest(options, published)[0];
-  const summed = "The sum of the areas, their intervals combined; a group is shown only if every area publishes it.";
-  const draw = () => put("pyramid", chartPanel("columns", "Residents by gender and age", state.area === "*" && !isMeasured ? summed : "", bands, series(state.area)));
+  const draw = () => put("pyramid", chartPanel("columns", "Residents by gender and age", "", bands, series(state.area)));
   choices("area", options);
   on(["area"], draw);
   draw();
-}
-
-/** The sum of independent figures. */
-function total(all) {
-  const value = d3.sum(all, it => it[0]), spread = end => Math.hypot(...all.map(it => it[end] - it[0]));
-  return [value, value - spread(1), value + spread(2)];
 }
 
 /** Unpacks the libraries, which are in gzip and Base64, and draws the page. */

@@ -1,5 +1,8 @@
 //! One thing has one number: a row of `estimates.*` is what HTTP and the command give for that figure alone, in every engine.
 
+#[path = "estimates/reports.rs"]
+pub mod reports;
+
 use std::collections::BTreeSet;
 use std::io::{Read, Write};
 use std::net::TcpStream;
@@ -132,6 +135,15 @@ pub fn rows_are_single_estimates(data: &Path, serving: &Serving) -> Vec<String> 
                 let mut query = form_urlencoded::Serializer::new(String::new());
                 let query = query.extend_pairs(request_for(&table, row)).finish();
                 assert_same_figure(&table, row, &get(serving, "olga", &query, JSON).json());
+                if let Some(key) = row["breakdown"].as_str() {
+                    let share =
+                        get(serving, "olga", &format!("{query}&by={key}&form=share"), JSON).json();
+                    assert_eq!(
+                        ["share", "share_low", "share_high"].map(|column| row[column].as_f64()),
+                        ["value", "low", "high"].map(|key| share["estimates"][0][key].as_f64()),
+                        "{row}\n{share}"
+                    );
+                }
             }
         }
         let Some(row) = random.choice(&table.rows) else { continue };
@@ -196,12 +208,46 @@ fn an_estimate_is_the_same_in_sql_in_the_mirror_over_http_and_at_the_command_lin
     let filled = rows_are_single_estimates(&data, &serving);
     assert_eq!(filled, ["audience", "audience_by_group", "residents", "residents_by_group"]);
     every_engine_has_the_same_rows(&data, &serving, &mirror);
+    let reported = reports::have_the_numbers_of_the_route(&data, &serving);
+    assert!(
+        ["residents", "audience", "reach"].iter().all(|name| reported.contains(*name)),
+        "{reported:?}"
+    );
     wrong_requests_are_explained(&data, &serving);
 
     let printed = quorate(&data, &["estimate", "residents", "--by", "place", "--csv"]).stdout;
     let served = get(&serving, "olga", "measure=residents&by=place", "text/csv").body;
     assert!(served.lines().count() > 1 && served.contains("_name,residents,low,high,state\n"));
     assert_eq!(String::from_utf8(printed).unwrap(), served);
+}
+
+#[test]
+#[ignore = "makes the whole demo; `cargo xtask check --slow --step estimates`"]
+fn every_table_and_report_of_the_whole_demo_has_one_number_for_each_thing() {
+    let Some(mirror) = Postgres::start() else { return };
+    let folder = tempfile::TempDir::new().unwrap();
+    succeeds(folder.path(), &["demo", "--no-serve", "--dir", "demo"]);
+    let data = folder.path().join("demo/data");
+    add_user(&data, "olga", &["officer"]);
+    succeeds(&data, &["mirror", &mirror.address()]);
+    let serving = Serving::start(&data, mirror.programs.clone(), true);
+    serving.until_ready("olga");
+    let all: Vec<String> = tables(&serving).into_iter().map(|table| table.name).collect();
+    assert_eq!(rows_are_single_estimates(&data, &serving), all);
+    every_engine_has_the_same_rows(&data, &serving, &mirror);
+    let reported = reports::have_the_numbers_of_the_route(&data, &serving);
+    for measure in [
+        "present",
+        "people",
+        "stays",
+        "visitors",
+        "daily_visitors",
+        "trips",
+        "kilometres",
+        "commuters",
+    ] {
+        assert!(reported.contains(measure), "{measure} is not among {reported:?}");
+    }
 }
 
 #[test]

@@ -3,7 +3,8 @@
 mod sums;
 
 use privacy::{CellLimit, Floor};
-use publication::{Estimate, Filter, Missing, Shares};
+use publication::dimension::Dimension;
+use publication::{ALL, Estimate, Filter, Missing, Row, Shares, View};
 use reference::{AgeBand, Gender, Geography, Level, Site, SiteList};
 
 use super::*;

@@ -1,7 +1,7 @@
 //! Estimates do not exceed an agreement, and do not outlive a release that they were made from.
 
 use super::town::Town;
-use crate::estimates::{JSON, get, rows_are_single_estimates};
+use crate::estimates::{JSON, get, reports, rows_are_single_estimates};
 use crate::{Serving, quorate};
 
 /// What a partner's statement gives in its own PostgreSQL, in the built-in engine and in the mirror, which must agree.
@@ -33,6 +33,7 @@ fn estimates_stay_within_an_agreement_and_go_with_their_releases() {
     for table in ["visits", "visits_by_day", "visitors", "visitors_by_group"] {
         assert!(filled.iter().any(|name| name == table), "{table} is not among {filled:?}");
     }
+    assert!(reports::have_the_numbers_of_the_route(&town.data, &serving).contains("visitors"));
 
     let of_shop = |sql: &str| everywhere(&town, &serving, "shop", sql);
     assert_eq!(of_shop("SELECT DISTINCT place FROM estimates.visits"), ["LU1"]);

@@ -60,7 +60,7 @@ fn the_residents_of_every_published_place_weigh_as_much_as_its_census() {
             codes: codes.clone(),
             ..plan()
         };
-        let places = HOMES.map(|it| homes::sectors_by_label(&codes, it));
+        let places = HOMES.map(|it| weights::sectors_by_label(&codes, it));
         for seed in 0..12 {
             let mut random = fastrand::Rng::with_seed(seed);
             let (mut customers, mut adults) =

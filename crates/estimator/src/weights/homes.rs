@@ -14,8 +14,8 @@ use publication::dimension::{Codes, Dimension, UNKNOWN};
 use publication::{OTHER, Ratio, Row, Sheet};
 use reference::{AgeBand, Gender, Level, Pyramid};
 
+use super::inputs::Census;
 use super::{W_MAX, told};
-use vault::population::Census;
 
 /// The age bands of women, then those of men.
 pub(super) const GROUPS: usize = 2 * AgeBand::ALL.len();
@@ -142,7 +142,7 @@ impl Homes {
     fn spread(&mut self, census: &Census) {
         for zone in &census.zones {
             let is_known = |at: usize| self.all.get(at).is_some_and(Option::is_some);
-            let known = zone.members();
+            let known = zone.sectors.iter().copied();
             let known: Vec<(usize, f64)> = known.filter(|it| is_known(it.0)).collect();
             let covered: f64 = known.iter().map(|it| it.1).sum();
             for &(gender, band, people) in &zone.groups {
@@ -234,7 +234,8 @@ impl Table<'_> {
 }
 
 /// The sectors of each label of a dimension of places.
-pub(super) fn sectors_by_label(codes: &Codes, dimension: Dimension) -> BTreeMap<&str, Vec<usize>> {
+#[must_use]
+pub fn sectors_by_label(codes: &Codes, dimension: Dimension) -> BTreeMap<&str, Vec<usize>> {
     if dimension.is_zone() {
         return codes
             .zones(dimension)
@@ -295,7 +296,7 @@ fn expected(codes: &Codes, census: &Census) -> Vec<Option<ByGroup>> {
                 adults[at] += people * usual[at] / sum(&usual, own);
             }
         }
-        for (sector, share) in zone.members() {
+        for (sector, share) in zone.sectors.iter().copied() {
             if let Some(own) = all.get_mut(sector) {
                 *own = Some(adults.map(|it| it * share.max(TRACE)));
             }

@@ -1,4 +1,4 @@
-//! What the labels of a cell, and the filters of its plan, say about its people: who they are, where, and when.
+//! What the labels of a cell, and the filters of its scope, say about its people: who they are, where, and when.
 
 use std::collections::BTreeMap;
 
@@ -9,7 +9,7 @@ use publication::pools::{Pools, is_pool};
 use publication::{ALL, ANY, OTHER, Row};
 
 use super::homes::{Groups, groups, has};
-use planning::plan::PrivatePlan;
+use super::inputs::Scope;
 
 /// The assumed share of adults who are away from home at each hour of a working day.
 const AWAY: [f64; 24] = [
@@ -46,35 +46,35 @@ impl Role {
 }
 
 /// The labels that the people of a cell may have; any of a dimension that is not named.
-pub(super) struct Cell<'plan> {
-    codes: &'plan Codes,
-    labels: BTreeMap<Dimension, Vec<&'plan str>>,
+pub(super) struct Cell<'scope> {
+    codes: &'scope Codes,
+    labels: BTreeMap<Dimension, Vec<&'scope str>>,
 }
 
-impl<'plan> Cell<'plan> {
-    pub fn of(plan: &'plan PrivatePlan, keys: &[Dimension], row: &'plan Row) -> Self {
-        let filters = plan.filters.iter();
+impl<'scope> Cell<'scope> {
+    pub fn of(scope: &Scope<'scope>, keys: &[Dimension], row: &'scope Row) -> Self {
+        let filters = scope.filters.iter();
         let filters =
             filters.map(|it| (it.dimension, it.bins.iter().map(String::as_str).collect()));
         let own = keys.iter().zip(&row.labels).map(|it| (*it.0, it.1.as_str()));
         let own = own.filter(|it| ![ALL, ANY, OTHER].contains(&it.1)).map(|it| (it.0, vec![it.1]));
         // A pool stands for its members.
         let own =
-            own.map(|(key, labels)| match plan.codes.pools().tables.get(row.level.as_str()) {
+            own.map(|(key, labels)| match scope.codes.pools().tables.get(row.level.as_str()) {
                 Some(pools) if is_pool(labels[0]) => {
                     (key, nearest_members(pools, keys, row, labels[0]))
                 }
                 _ => (key, labels),
             });
-        let non_residents = plan
-            .properties()
+        let non_residents = scope
+            .properties
             .counts_non_residents()
             .then(|| (Dimension::Segment, STAYERS[1..].to_vec()));
-        Self { codes: &plan.codes, labels: filters.chain(non_residents).chain(own).collect() }
+        Self { codes: scope.codes, labels: filters.chain(non_residents).chain(own).collect() }
     }
 
     /// The places that it names in a role.
-    pub fn places(&self, role: Role) -> impl Iterator<Item = (Dimension, Vec<&'plan str>)> {
+    pub fn places(&self, role: Role) -> impl Iterator<Item = (Dimension, Vec<&'scope str>)> {
         let own = self.labels.iter().filter(move |it| Role::of(*it.0) == Some(role));
         own.map(|it| (*it.0, it.1.clone()))
     }
@@ -120,7 +120,7 @@ impl<'plan> Cell<'plan> {
     }
 
     /// Its label in a dimension, if it has just one.
-    pub fn only(&self, dimension: Dimension) -> Option<&'plan str> {
+    pub fn only(&self, dimension: Dimension) -> Option<&'scope str> {
         self.labels.get(&dimension).filter(|it| it.len() == 1).map(|it| it[0])
     }
 

@@ -1,0 +1,267 @@
+//! A release as its report page displays it: the same rows, with estimates and ranges in the place of measurements.
+//!
+//! The page lies in the release's folder, and so may say nothing of another product. Where the estimator would take a
+//! figure from another column or product, a second estimate would give one thing two numbers. Such a column keeps its
+//! measurement, under another name.
+//!
+//! Example: footfall's `rows` become the measure `visitors`. Its `people` stay the people who were seen.
+
+mod metrics;
+
+use std::collections::{BTreeMap, HashMap};
+
+use error::Result;
+use publication::dimension::Dimension;
+use publication::{Publication, Ratio, Row, Sheet};
+
+use crate::estimate::{Estimate, Figure};
+use crate::estimator::Estimator;
+use crate::in_memory::{HeldRelease, InMemory};
+use crate::measure::{self, Formula, Measure, Unit};
+use crate::model::Origin;
+use crate::published::Table;
+use crate::request::{Form, Request, When};
+use crate::sheet::SheetTable;
+
+/// What the numbers of a column are.
+#[derive(Clone, Copy, Debug, PartialEq)]
+#[non_exhaustive]
+pub enum Meaning {
+    /// Estimates of a measure.
+    Measure(&'static Measure),
+    /// Estimates of something that no request can name.
+    Estimates,
+    /// What was seen, with the interval of its noise.
+    Seen,
+}
+
+/// A release with estimates. A lower bound has the largest number as its upper end.
+#[non_exhaustive]
+pub struct Restated {
+    /// Its sheet and its metrics have the estimates.
+    pub release: Publication,
+    /// By table and column.
+    meanings: BTreeMap<String, BTreeMap<&'static str, Meaning>>,
+}
+
+impl Restated {
+    /// That of a column of a table; none if it publishes nothing.
+    #[must_use]
+    pub fn meaning(&self, table: &str, column: &str) -> Option<Meaning> {
+        self.meanings.get(table)?.get(column).copied()
+    }
+}
+
+/// Whether the operator measures a product by just these keys.
+pub type Catalogue<'policy> = &'policy dyn Fn(&str, &[Dimension]) -> bool;
+
+/// Restates the releases of one page.
+pub struct Reporter<'page> {
+    estimator: Estimator<'page>,
+    releases: &'page InMemory,
+    catalogue: Catalogue<'page>,
+}
+
+/// The figures of a request by their labels; none where one is not published.
+type Figures = HashMap<Vec<String>, Option<Figure>>;
+
+impl<'page> Reporter<'page> {
+    /// Of the releases that the page shows.
+    ///
+    /// # Errors
+    /// As [`Estimator::new`].
+    pub fn new(releases: &'page InMemory, catalogue: Catalogue<'page>) -> Result<Self> {
+        Ok(Self { estimator: Estimator::new(releases)?, releases, catalogue })
+    }
+
+    /// Those releases, given in the order in which they were added.
+    ///
+    /// # Errors
+    /// A fault when the pools of one cannot be read.
+    pub fn restate(&self, releases: &[Publication]) -> Result<Vec<Restated>> {
+        let restate = |(release, held): (&Publication, &HeldRelease)| {
+            let mut sheet = held.weighted.as_ref().map_or_else(
+                || Sheet::clone(&held.sheet),
+                |weighted| weighted.applied_to(&held.sheet),
+            );
+            let (mut meanings, mut metrics) =
+                (BTreeMap::new(), self.metrics(held, &release.metrics)?);
+            for table in SheetTable::all(&held.sheet, held.weighted.as_ref()) {
+                let columns = self.restate_table(held, &table, &mut sheet)?;
+                self.add_dated_metrics(held, &table, &sheet, &columns, &mut metrics)?;
+                meanings.insert(table.name().to_owned(), columns);
+            }
+            let (path, manifest) = (release.path.clone(), release.manifest.clone());
+            Ok(Restated { release: Publication { path, manifest, sheet, metrics }, meanings })
+        };
+        releases.iter().zip(&self.releases.releases).map(restate).collect()
+    }
+
+    /// Each row of a request for the newest month, as a sheet would have it.
+    ///
+    /// # Errors
+    /// As [`Estimator::estimate`].
+    pub fn rows(
+        &self,
+        request: &Request,
+    ) -> Result<Vec<(Vec<String>, Option<publication::Estimate>)>> {
+        let estimates =
+            self.estimator.estimate(request)?.into_iter().flat_map(|answer| answer.estimates);
+        let row = |estimate: Estimate| {
+            let figure = estimate.figure().map(|figure| whole(figure, estimate.is_near_threshold));
+            (estimate.labels, figure)
+        };
+        Ok(estimates.map(row).collect())
+    }
+
+    /// Returns the meaning of each published column.
+    fn restate_table(
+        &self,
+        held: &HeldRelease,
+        table: &SheetTable,
+        sheet: &mut Sheet,
+    ) -> Result<BTreeMap<&'static str, Meaning>> {
+        let mut meanings = BTreeMap::new();
+        for sum in [None].into_iter().chain((0..sheet.measures.len()).map(Some)) {
+            let summed = sum.map(|sum| sheet.measures[sum]);
+            let column = summed.map_or("people", publication::Measure::name);
+            if !table.publishes(column)? {
+                continue;
+            }
+            let meaning = self.meaning(held, table, column)?;
+            meanings.insert(column, meaning);
+            let requested = match meaning {
+                Meaning::Measure(measure) => {
+                    self.figures(&request(held, measure, table.keys())?)?
+                }
+                Meaning::Estimates => Figures::new(),
+                Meaning::Seen => continue,
+            };
+            let origin = Origin::new(&held.manifest, table.name(), table.keys(), column);
+            for &position in &table.rows {
+                let row = &mut sheet.rows[position];
+                let Some(measured) =
+                    sum.map_or(row.people, |sum| row.sums.get(sum).copied().flatten())
+                else {
+                    continue;
+                };
+                // No request has the rows `any` and `other`.
+                let figure = requested.get(&labels(row, table)).copied().unwrap_or_else(|| {
+                    let cell = SheetTable::cell_at(
+                        &held.sheet,
+                        held.weighted.as_deref(),
+                        position,
+                        &table.key_positions,
+                        summed,
+                    );
+                    let unit = if sum.is_some() { Unit::Count } else { Unit::People };
+                    self.estimator.estimate_of(&origin, cell, unit, None).figure()
+                });
+                *sum.map_or(&mut row.people, |sum| &mut row.sums[sum]) =
+                    figure.map(|figure| whole(figure, measured.near_threshold));
+            }
+        }
+        if sheet.shares {
+            self.restate_shares(held, table, meanings.get("people").copied(), sheet)?;
+        }
+        Ok(meanings)
+    }
+
+    fn meaning(&self, held: &HeldRelease, table: &SheetTable, column: &str) -> Result<Meaning> {
+        let reads_column = |measure: &&&'static Measure| {
+            matches!(&measure.formula, Formula::Counted(counted) if counted.readings.iter().any(|reading| {
+                reading.product == held.manifest.product && reading.column == column && !reading.times_days && reading.fits(table.keys())
+            }))
+        };
+        let Some(measure) = measure::ALL.iter().find(reads_column) else {
+            return Ok(Meaning::Estimates);
+        };
+        let request = request(held, measure, table.keys())?;
+        let is_absent = |product: &str, keys: &[Dimension]| {
+            self.estimator.published.releases(product).is_empty() && (self.catalogue)(product, keys)
+        };
+        let is_chosen = self.estimator.choose(&request, None)?.iter().any(|layout| {
+            layout.release.id == held.manifest.id
+                && layout.table.name() == table.name()
+                && layout.reading.column == column
+                && !layout.gives_way_to(&request, &is_absent)
+        });
+        Ok(if is_chosen { Meaning::Measure(measure) } else { Meaning::Seen })
+    }
+
+    /// Gives the rows of a table the estimator's reach, composition and index, where they have any.
+    fn restate_shares(
+        &self,
+        held: &HeldRelease,
+        table: &SheetTable,
+        people: Option<Meaning>,
+        sheet: &mut Sheet,
+    ) -> Result<()> {
+        let (mut reach, mut composition, mut index) = <(Figures, Figures, Figures)>::default();
+        let mut keys = table.keys().to_vec();
+        // A share divides by the last key.
+        keys.sort_by_key(|key| key.partitions_people());
+        if let Some(Meaning::Measure(measure)) = people {
+            let counts = request(held, measure, &keys)?;
+            if *measure == measure::AUDIENCE {
+                reach = self.figures(&counts.clone().of(&measure::REACH))?;
+                composition = self.figures(&counts.clone().in_form(Form::Share))?;
+            }
+            if !held.manifest.properties().gives_catchment {
+                index = self.figures(&counts.in_form(Form::Index))?;
+            }
+        }
+        let positions: Vec<usize> = keys
+            .iter()
+            .filter_map(|key| sheet.keys.iter().position(|other| other == key))
+            .collect();
+        for &position in &table.rows {
+            let Row { labels, shares, people: Some(_), .. } = &mut sheet.rows[position] else {
+                continue;
+            };
+            let labels: Vec<String> =
+                positions.iter().map(|key| labels[*key].to_string()).collect();
+            let find = |figures: &Figures| figures.get(&labels).copied().flatten().map(ratio);
+            shares.reach =
+                shares.reach.and_then(|(base, _)| Some((base, find(&reach)?.times(0.01))));
+            shares.composition = shares
+                .composition
+                .and_then(|(base, _)| Some((base, find(&composition)?.times(0.01))));
+            shares.index = shares.index.and(find(&index));
+        }
+        Ok(())
+    }
+
+    /// None for a request that makes no sense, such as the share of a key that divides nothing.
+    fn figures(&self, request: &Request) -> Result<Figures> {
+        let answer = if request.check().is_ok() { self.estimator.estimate(request)? } else { None };
+        let figure = |estimate: Estimate| {
+            let figure = estimate.figure();
+            (estimate.labels, figure)
+        };
+        Ok(answer.into_iter().flat_map(|answer| answer.estimates).map(figure).collect())
+    }
+}
+
+fn request(held: &HeldRelease, measure: &'static Measure, keys: &[Dimension]) -> Result<Request> {
+    let month = Request::new(measure).during(When::Month(held.manifest.period.parse()?));
+    Ok(keys.iter().copied().fold(month, Request::by))
+}
+
+fn labels(row: &Row, table: &SheetTable) -> Vec<String> {
+    table.key_positions.iter().map(|key| row.labels[*key].to_string()).collect()
+}
+
+fn ratio(Figure { value, low, high }: Figure) -> Ratio {
+    Ratio { value, lo: low, hi: high.unwrap_or(f64::INFINITY) }
+}
+
+#[expect(
+    clippy::as_conversions,
+    clippy::cast_possible_truncation,
+    reason = "whole numbers; infinity saturates"
+)]
+fn whole(figure: Figure, near_threshold: bool) -> publication::Estimate {
+    let Ratio { value, lo, hi } = ratio(figure);
+    publication::Estimate { value: value as i64, lo: lo as i64, hi: hi as i64, near_threshold }
+}

@@ -1,0 +1,381 @@
+//! Weights to the census: how many adults of the population a published cell represents.
+//!
+//! (1) A release of residents and a census give customers and adults by sector, gender and age band (`homes`).
+//! (2) A cell's weight is adults over customers among the homes that its people come from: those that it names, else
+//! those around its places (`ways`). (3) Where finer tables publish a cell's people by home, gender or age band, that mix
+//! replaces the assumed one. (4) Each measure of the cell is multiplied by the weight.
+//! Guarantee: post-processing of released numbers and public facts: it costs nothing and has the same guarantee.
+//! Source: privacy model §11; products §6.
+
+mod cell;
+mod consent;
+mod homes;
+mod inputs;
+mod ways;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use publication::dimension::dayparts;
+use publication::dimension::{Codes, Dimension};
+use publication::{
+    ALL, Manifest, Measure, OTHER, Ratio, Row, Sheet, View, Weighted, WeightedRow, WeightsRecord,
+    Words,
+};
+
+use self::cell::{Cell, Role};
+use self::consent::Consent;
+pub use self::homes::sectors_by_label;
+use self::homes::{Homes, Mass, Place};
+pub use self::inputs::{Census, CensusZone, Scope};
+use self::ways::{Start, Ways};
+
+/// The W of privacy model §11: an operator that serves less than 1 % of a class does not represent it, and one that
+/// serves more than a hundred times its residents has a wrong list.
+const W_MAX: u32 = 100;
+
+/// The part of the spread among the weights of a cell's homes by which their assumed mix may be off.
+const MIX_ERROR: f64 = 0.25;
+
+/// Where levels cut across each other, the customers of sectors meet a published place only to within this share.
+const FIT_ERROR: f64 = 0.1;
+
+/// What `weighted_by` calls the homes around a place.
+const AROUND: &str = "homes_around";
+
+/// Weighs the cells of releases and answers.
+pub struct Weigher {
+    homes: Homes,
+    /// The share of customers whose home is known, and who are thus among the residents.
+    housed: f64,
+    consent: Consent,
+    record: WeightsRecord,
+}
+
+/// Adults for each customer of a cell.
+#[derive(Clone, Copy)]
+struct Weight {
+    value: f64,
+    /// Half of its 95 % interval, as a share of it.
+    noise: f64,
+    /// The coefficient of variation of the weights of its homes.
+    spread: f64,
+}
+
+/// The published rows of one table by their positions, each with its weight if it has one.
+struct Table<'sheet> {
+    /// Its dimensions with their positions in a row.
+    by: Vec<(usize, Dimension)>,
+    is_remainder: bool,
+    rows: Vec<(usize, &'sheet Row, Option<Weight>)>,
+}
+
+impl Weigher {
+    /// From a release of residents and a census; `codes` list all covered places.
+    #[must_use]
+    pub fn new(codes: &Codes, residents: &Sheet, manifest: &Manifest, census: &Census) -> Self {
+        // Where only some areas are covered, most customers outside the tables have a home elsewhere.
+        let outside = manifest.quality.iter().find_map(|it| it.outside);
+        let outside = outside.filter(|_| codes.coverage().is_empty() && !census.is_regional);
+        Self {
+            homes: Homes::of(codes, residents, census),
+            housed: outside.map_or(1.0, |it| (1.0 - it.value).clamp(0.0, 1.0)),
+            consent: Consent::of(manifest),
+            record: WeightsRecord {
+                residents_release: manifest.id.clone(),
+                population_hash: census.hash.clone(),
+                w_max: W_MAX,
+            },
+        }
+    }
+
+    /// What the weights are based on.
+    #[must_use]
+    pub const fn record(&self) -> &WeightsRecord {
+        &self.record
+    }
+
+    /// The population figures of a sheet.
+    #[must_use]
+    pub fn weigh(&self, scope: &Scope<'_>, sheet: &Sheet) -> Weighted {
+        let mut work = Work {
+            scope,
+            sheet,
+            weigher: self,
+            places: Places::default(),
+            ways: None,
+            mornings: BTreeMap::new(),
+        };
+        work.read_mornings();
+        let (mut tables, mut first) = (Vec::new(), 0);
+        for rows in sheet.rows.chunk_by(|one, other| one.level == other.level) {
+            let published = (first..).zip(rows).filter(|it| it.1.people.is_some());
+            tables.push(Table {
+                by: told(sheet, &rows[0]),
+                is_remainder: rows[0].labels.iter().any(|it| *it == OTHER),
+                rows: published.map(|(at, row)| (at, row, work.weight(row))).collect(),
+            });
+            first += rows.len();
+        }
+        // A release with any table by home leaves customers without one out of all its tables.
+        let is_framed = !scope.is_question && sheet.keys.iter().any(|it| it.is_home());
+        let error = if scope.view == View::Subscriber { 0.0 } else { MIX_ERROR };
+        let (mut rows, mut words) = (BTreeMap::new(), Words::default());
+        for table in &tables {
+            let mixes = mixes(table, &tables);
+            let own = table.by.iter().map(|it| it.1);
+            let own = own.chain(scope.filters.iter().map(|it| it.dimension));
+            let is_housed = is_framed || own.clone().any(Dimension::is_home);
+            let by = words.of(&named(own.chain(mixes.iter().flat_map(|it| it.0.iter().copied()))));
+            for (at, row, weight) in &table.rows {
+                let (Some(weight), Some(people)) = (weight, row.people) else { continue };
+                let (labels, people) = (labels(row, &table.by), Ratio::from(people).value);
+                let tilt = |parts: &Mass| {
+                    // People of hidden parts keep the assumed mix.
+                    let rest = (people - parts.customers).max(0.0);
+                    (parts.adults / weight.value + rest) / (parts.customers + rest)
+                };
+                // Each cell of the residents is fitted to the census already, so its parts would add only their noise.
+                let mixes = mixes.iter().filter(|_| !scope.properties.is_base_of_weights);
+                let tilt: f64 = mixes.filter_map(|it| it.1.get(&labels)).map(tilt).product();
+                let most = f64::from(W_MAX);
+                let value = weight.value * tilt * if is_housed { 1.0 } else { self.housed };
+                let own = [value.clamp(1.0 / most, most), weight.noise, error * weight.spread];
+                let mut weighted = WeightedRow::of((sheet, row), own, by.clone(), scope.floor);
+                if let Some(adults) = work.adults_at_home(row, is_framed) {
+                    weighted.limit_range(adults);
+                }
+                rows.insert(*at, weighted);
+            }
+        }
+        Weighted { measures: sheet.measures.clone(), rows }
+    }
+}
+
+/// The dimensions of a row's table with their positions, without the one that a remainder sums over.
+fn told(sheet: &Sheet, row: &Row) -> Vec<(usize, Dimension)> {
+    let labels = sheet.keys.iter().zip(&row.labels).enumerate();
+    labels.filter(|it| ![ALL, OTHER].contains(&it.1.1.as_str())).map(|it| (it.0, *it.1.0)).collect()
+}
+
+fn labels<'sheet>(row: &'sheet Row, by: &[(usize, Dimension)]) -> Vec<&'sheet str> {
+    by.iter().map(|it| row.labels[it.0].as_str()).collect()
+}
+
+/// `weighted_by` of cells with these dimensions.
+fn named(dimensions: impl Iterator<Item = Dimension>) -> String {
+    let name = |it: Dimension| match Role::of(it) {
+        Some(Role::Home) => Some(it.name()),
+        Some(_) => Some(AROUND),
+        None => it.partitions_people().then(|| it.name()),
+    };
+    let names: Vec<&str> =
+        dimensions.filter_map(name).collect::<BTreeSet<_>>().into_iter().collect();
+    if names.is_empty() { ALL.to_owned() } else { names.join(" ") }
+}
+
+/// The attributes that a finer table adds, and its published customers and their adults in each coarser cell.
+type Mix<'sheet> = (Vec<Dimension>, BTreeMap<Vec<&'sheet str>, Mass>);
+
+/// The mixes that other tables publish of a table's cells: at most one for each of home, gender and age band.
+fn mixes<'sheet>(whole: &Table<'_>, tables: &[Table<'sheet>]) -> Vec<Mix<'sheet>> {
+    let kind = |it: Dimension| match it {
+        Dimension::GenderPlus => Dimension::Gender,
+        home if home.is_home() => Dimension::Sector,
+        other => other,
+    };
+    let is_finer =
+        |it: &&Table<'_>| !it.is_remainder && whole.by.iter().all(|own| it.by.contains(own));
+    let mut finer: Vec<&Table<'_>> = tables.iter().filter(is_finer).collect();
+    finer.sort_by_key(|it| std::cmp::Reverse(it.rows.len()));
+    let mut known: BTreeSet<Dimension> = whole.by.iter().map(|it| kind(it.1)).collect();
+    let mut mixes = Vec::new();
+    for table in finer.into_iter().filter(|it| !whole.is_remainder && !it.rows.is_empty()) {
+        let added = table.by.iter().filter(|it| !whole.by.contains(it)).map(|it| it.1);
+        let added: Vec<Dimension> = added.collect();
+        let is_new = |it: &Dimension| it.partitions_people() && !known.contains(&kind(*it));
+        if added.is_empty() || !added.iter().all(is_new) {
+            continue;
+        }
+        known.extend(added.iter().copied().map(kind));
+        let mut parts = BTreeMap::<_, Mass>::new();
+        for (_, row, weight) in &table.rows {
+            if let Some((people, weight)) = row.people.zip(*weight) {
+                let people = Ratio::from(people).value;
+                *parts.entry(labels(row, &whole.by)).or_default() +=
+                    Mass::of(people, people * weight.value);
+            }
+        }
+        mixes.push((added, parts));
+    }
+    mixes
+}
+
+/// The places that cells name, each summed once.
+#[derive(Default)]
+struct Places<'scope> {
+    sectors: BTreeMap<Dimension, BTreeMap<&'scope str, Vec<usize>>>,
+    numbers: BTreeMap<Option<(Dimension, Vec<&'scope str>)>, usize>,
+    /// An origin and a destination with the same sectors are one place.
+    by_sectors: BTreeMap<Vec<usize>, usize>,
+    all: Vec<Place>,
+}
+
+/// What is computed once for a sheet.
+struct Work<'scope> {
+    scope: &'scope Scope<'scope>,
+    sheet: &'scope Sheet,
+    weigher: &'scope Weigher,
+    places: Places<'scope>,
+    ways: Option<Ways>,
+    /// The people who travel in the morning, by the numbers of origin and destination.
+    mornings: BTreeMap<[usize; 2], f64>,
+}
+
+impl<'scope> Work<'scope> {
+    /// The number of a place; of all places for `None`.
+    fn place(&mut self, key: Option<(Dimension, Vec<&'scope str>)>) -> usize {
+        let Places { sectors, numbers, by_sectors, all } = &mut self.places;
+        let (codes, homes) = (self.scope.codes, &self.weigher.homes);
+        *numbers.entry(key).or_insert_with_key(|key| {
+            let place = match key {
+                None => homes.place(0..homes.all.len()),
+                Some((dimension, labels)) => {
+                    let of = || homes::sectors_by_label(codes, *dimension);
+                    let known = sectors.entry(*dimension).or_insert_with(of);
+                    homes.place(labels.iter().filter_map(|it| known.get(it)).flatten().copied())
+                }
+            };
+            *by_sectors.entry(place.sectors.clone()).or_insert_with(|| {
+                all.push(place);
+                all.len() - 1
+            })
+        })
+    }
+
+    /// The number of the smallest place that a cell names in a role.
+    fn named(&mut self, cell: &Cell<'scope>, role: Role) -> Option<usize> {
+        let own: Vec<usize> = cell.places(role).map(|it| self.place(Some(it))).collect();
+        own.into_iter().min_by_key(|it| self.places.all[*it].sectors.len())
+    }
+
+    /// The adults of the homes, genders and ages that a row's people can have; none if they may live outside the census.
+    fn adults_at_home(&mut self, row: &'scope Row, is_framed: bool) -> Option<f64> {
+        self.sheet.allowance?;
+        if row.labels.iter().any(|label| publication::pools::is_pool(label)) {
+            return None;
+        }
+        let cell = Cell::of(self.scope, &self.sheet.keys, row);
+        // A question may merge several bins under the label of one.
+        let is_plain = !self.scope.merges_labels;
+        let home = self.named(&cell, Role::Home).or_else(|| is_framed.then(|| self.place(None)));
+        let home = &self.places.all[home.filter(|_| is_plain)?];
+        let (weight, _) = home.weight(cell.groups())?;
+        Some(weight * home.customers(cell.groups()))
+    }
+
+    /// The weight of a row by the homes, genders and ages that it names, or by the homes around its places.
+    fn weight(&mut self, row: &'scope Row) -> Option<Weight> {
+        let cell = Cell::of(self.scope, &self.sheet.keys, row);
+        let [mut home, at, mut from, mut to] =
+            [Role::Home, Role::At, Role::From, Role::To].map(|it| self.named(&cell, it));
+        if self.scope.view == View::Migration {
+            (home, from, to) = (home.or(to).or(from), None, None);
+        }
+        let base = home.or(at).or(from).or(to).unwrap_or_else(|| self.place(None));
+        let (group, noise) = self.places.all[base].weight(cell.groups())?;
+        let own = self.places.all[base].mass;
+        if self.scope.properties.is_base_of_weights
+            && let Some(people) = row.people.map(Ratio::from)
+        {
+            // Where the cell and its sectors differ only by noise and fitting, they are the same customers, and stand for the same adults.
+            let customers = self.places.all[base].customers(cell.groups());
+            if (people.value - customers).abs()
+                <= people.hi - people.lo + (2.0 * noise + FIT_ERROR) * customers
+            {
+                return Some(Weight {
+                    value: group * customers / people.value,
+                    noise,
+                    spread: own.spread(),
+                });
+            }
+        }
+        // Both places of a pair are ends of a way.
+        let (at, from) = if to.is_some() { (None, from.or(at)) } else { (at, from) };
+        let mass = match (home, at, from, to) {
+            (_, Some(at), ..) => self.present(&cell, row, home, at),
+            (None, None, Some(from), Some(to)) => {
+                let [there, back] = self.travellers(from, to);
+                there * cell.leaving() + back * (1.0 - cell.leaving())
+            }
+            (None, None, Some(end), None) | (None, None, None, Some(end)) => {
+                let residents = if from.is_some() { cell.leaving() } else { 1.0 - cell.leaving() };
+                own * residents + self.going(Start::Anywhere, end) * (1.0 - residents)
+            }
+            _ => own,
+        };
+        let mass = if mass.customers > 0.0 { mass } else { own };
+        let weight =
+            Weight { value: mass.weight() * group / own.weight(), noise, spread: mass.spread() };
+        if self.sheet.allowance.is_some_and(publication::Allowance::needs_consent) {
+            return Some(self.weigher.consent.raise(weight, cell.only(Dimension::AgeBand)));
+        }
+        Some(weight)
+    }
+
+    /// Notes the published flows of the morning, when most trips lead away from home.
+    fn read_mornings(&mut self) {
+        let (scope, sheet) = (self.scope, self.sheet);
+        let Some(part) = sheet.keys.iter().position(|it| *it == Dimension::Daypart) else { return };
+        let is_morning = |label: &str| scope.view == View::Trip && dayparts::holds(label, 8);
+        for row in sheet.rows.iter().filter(|it| is_morning(&it.labels[part])) {
+            let Some(people) = row.people.filter(|_| told(sheet, row).len() == 3) else { continue };
+            let cell = Cell::of(scope, &sheet.keys, row);
+            if let [Some(from), Some(to)] = [Role::From, Role::To].map(|it| self.named(&cell, it)) {
+                self.mornings.insert([from, to], Ratio::from(people).value);
+            }
+        }
+    }
+
+    /// The residents of each of two places who go to the other: as many as travel in the morning, if that is published.
+    fn travellers(&mut self, one: usize, other: usize) -> [Mass; 2] {
+        let both = [[one, other], [other, one]];
+        let [there, back] = both.map(|[from, to]| self.going(Start::In(from), to));
+        match both.map(|it| self.mornings.get(&it)) {
+            [Some(out), Some(home)] => [there.each() * *out, back.each() * *home],
+            _ => [there, back],
+        }
+    }
+
+    /// The mix of those who are in a place: residents who stay at home, and people who come from their homes.
+    fn present(&mut self, cell: &Cell<'_>, row: &Row, home: Option<usize>, at: usize) -> Mass {
+        let place = &self.places.all[at];
+        let residents = home.map_or(place.mass, |home| {
+            let lives = |it: &usize| self.places.all[home].sectors.binary_search(it).is_ok();
+            self.weigher.homes.place(place.sectors.iter().copied().filter(lives)).mass
+        });
+        let start = home.map_or(Start::Anywhere, Start::In);
+        match cell.are_residents() {
+            Some(true) => return residents,
+            Some(false) if home.is_none() => return self.going(Start::Outside, at),
+            Some(false) => return self.going(start, at),
+            None if cell.is_at_work() => return self.going(start, at),
+            None => {}
+        }
+        let away = cell.away();
+        let (staying, coming) = (residents * (1.0 - away), self.going(start, at) * away);
+        // A place with more people than its residents explain draws more than the model knows.
+        let average = self.sheet.measures.iter().position(|it| *it == Measure::AverageDay);
+        let average = average.and_then(|it| *row.sums.get(it)?).map(|it| (it, staying));
+        let counted = average.or(row.people.map(|it| (it, residents)));
+        let most = counted.map_or(1.0, |(people, residents)| {
+            residents.customers / (Ratio::from(people).value * self.weigher.housed).max(1.0)
+        });
+        let share = (staying.customers / (staying.customers + coming.customers)).min(most);
+        staying.each() * share + coming.each() * (1.0 - share)
+    }
+
+    fn going(&mut self, start: Start, to: usize) -> Mass {
+        let ways = self.ways.get_or_insert_with(|| Ways::of(&self.weigher.homes));
+        ways.going(&self.places.all, start, to)
+    }
+}
