@@ -21,6 +21,9 @@ const SPANS: [f64; 8] = [0.4, 0.2, 0.1, 0.1, 0.05, 0.05, 0.02, 0.01];
 /// The quotients of a world together weigh this share of its cells.
 const WEIGHT_OF_QUOTIENTS: f64 = 0.5;
 
+/// An error that all cells of a world share is drawn once in each world, and a few worlds cannot show it to be smaller.
+const SPREAD_MIN: f64 = 0.04;
+
 /// A cell as the fit needs it.
 struct Sample {
     traits: Traits,
@@ -160,6 +163,7 @@ fn descend(
     }
     for span in SPANS {
         for (table, key) in &moved {
+            let least_value = if *table == "spread" { SPREAD_MIN } else { 0.0 };
             for step in [1.0, -1.0, 0.5, -0.5, 0.25, -0.25] {
                 let (mut tried, value) = (
                     constants.clone(),
@@ -168,7 +172,7 @@ fn descend(
                 tried[table][key] = toml_edit::value((value * 1e3).round() / 1e3);
                 let model = Model::parse(&tried.to_string())
                     .ok()
-                    .filter(|_| value >= 0.0 || CORRECTIONS.contains(table));
+                    .filter(|_| value >= least_value || CORRECTIONS.contains(table));
                 // A constant that no world bears on keeps its value.
                 if let Some(lower) =
                     model.map(|model| loss(&model)).filter(|lower| *lower < least - 1e-9)

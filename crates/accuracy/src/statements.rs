@@ -5,6 +5,7 @@
 
 mod months;
 mod risen;
+mod sums;
 
 use std::collections::BTreeMap;
 
@@ -58,6 +59,7 @@ pub fn score(world: &World, model: &Model, tallies: &mut Tallies) -> Result<()> 
         judge.changes_over_time(level)?;
         judge.changes_between_months(level)?;
         judge.comparisons(&DAILY_VISITORS, level)?;
+        judge.comparisons(&VISITORS, level)?;
         for day_type in DAY_TYPES {
             judge.peaks(&DAILY_VISITORS, level, day_type)?;
             judge.peaks(&PRESENT, level, day_type)?;
@@ -68,6 +70,7 @@ pub fn score(world: &World, model: &Model, tallies: &mut Tallies) -> Result<()> 
         judge.shares(&DAILY_VISITORS, level, Dimension::Dwell)?;
     }
     judge.catchments()?;
+    judge.sums()?;
     judge.comparisons(&AUDIENCE, Dimension::Site)?;
     judge.shares(&AUDIENCE, Dimension::Site, Dimension::AgeBand)
 }
@@ -239,7 +242,10 @@ impl Judge<'_> {
             Some(self.truth(&all, &[subject])?.max(dated.sum::<f64>() / float(days.len())))
         };
         let truths: Option<Vec<f64>> = all.estimates.iter().map(truth_of).collect();
-        let Some(truths) = truths else { return Ok(()) };
+        // A sum over segments has no cell of its own, and so no truth here.
+        let Some(truths) = truths.filter(|truths| truths.iter().any(|truth| *truth > 0.0)) else {
+            return Ok(());
+        };
         for (position, (estimate, truth)) in all.estimates.iter().zip(&truths).enumerate() {
             let true_rank = 1 + truths.iter().filter(|other| *other > truth).count();
             if let Some(rank) = finding::rank(&all.estimates, position) {
@@ -257,7 +263,11 @@ impl Judge<'_> {
                     answer.as_ref().and_then(|answer| change_of(answer.estimates.first()?))
                 {
                     self.note_change(
-                        ["comparison, called", "comparison, not called"],
+                        if key == Dimension::Site {
+                            ["two sites, called", "two sites, not called"]
+                        } else {
+                            ["two places, called", "two places, not called"]
+                        },
                         change,
                         truth / true_rival,
                     );

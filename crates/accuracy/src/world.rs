@@ -157,6 +157,20 @@ impl World {
         )
     }
 
+    /// The sum of a figure's true cells, or of those with a label; none unless they are several.
+    pub(crate) fn true_sum(
+        &self,
+        figure: &Figure,
+        label: Option<(Dimension, &String)>,
+    ) -> Option<f64> {
+        let wanted = label.map(|(key, label)| format!("{}={label}", key.name()));
+        let has_label = |labels: &str| {
+            wanted.as_ref().is_none_or(|wanted| labels.split('|').any(|label| label == wanted))
+        };
+        let cells = self.truth.get(figure)?.iter().filter(|(labels, _)| has_label(labels));
+        (cells.clone().count() > 1).then(|| cells.map(|(_, value)| value).sum())
+    }
+
     /// The truth of a cell in the month before, if it had anybody.
     pub(crate) fn truth_before<'label>(
         &self,

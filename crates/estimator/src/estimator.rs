@@ -40,8 +40,8 @@ pub struct Estimator<'published> {
     opened: RefCell<BTreeMap<(String, Basis), Tables>>,
     /// Whether a column has any number, by release, table and column.
     columns: RefCell<BTreeMap<[String; 3], bool>>,
-    /// By the id of the release.
-    turnouts: RefCell<BTreeMap<String, Turnouts>>,
+    /// By the id of the release, and by column.
+    turnouts: RefCell<BTreeMap<(String, &'static str), Turnouts>>,
     district_map: OnceCell<DistrictMap>,
     /// While releases are compared, the one basis on which all their cells are read.
     pub(crate) compared_with: Cell<Option<Density>>,
@@ -127,7 +127,7 @@ impl<'published> Estimator<'published> {
     pub(crate) fn levels(&self, request: &Request) -> Result<Option<Answer<'published>>> {
         match (&request.measure.formula, request.form) {
             (Formula::Quotient(quotient), _) => self.quotients(request, quotient),
-            (Formula::Counted(_), Form::Count) => self.count(request, None),
+            (Formula::Counted(_), Form::Count) => self.fullest_count(request),
             (Formula::Counted(_), Form::Share) => self.shares(request),
             (Formula::Counted(_), Form::Index) => self.indexes(request),
         }

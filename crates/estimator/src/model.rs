@@ -107,6 +107,7 @@ struct Adjustment {
 #[serde(deny_unknown_fields)]
 pub(crate) struct Chosen {
     pub group: f64,
+    pub kind_of_place: f64,
     pub drift: f64,
     pub size_of_change: f64,
     pub picked_change: f64,
@@ -268,10 +269,14 @@ impl Model {
                 + variance(traits.is_timed, time)
                 + variance(traits.is_at_fringe, fringe)
                 + variance(traits.is_at_night, night));
+        let is_of_visitors = traits.kind == Kind::Stays
+            || traits.is_in_district
+                && matches!(traits.kind, Kind::DailyVisitors | Kind::DifferentVisitors);
         let variances = [
             of_kind * (1.0 - lasting_share - cell_share - passing_share).max(0.0),
             of_kind * (lasting_share + variance(traits.cuts_through_town, district))
-                + variance(traits.is_in_small_place, small_place),
+                + variance(traits.is_in_small_place, small_place)
+                + variance(is_of_visitors, self.chosen.kind_of_place / Z95),
             // A band errs partly alike in all places, and partly in its own way in each.
             of_band / 2.0,
             of_band / 2.0

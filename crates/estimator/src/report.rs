@@ -145,7 +145,7 @@ impl<'page> Reporter<'page> {
                 else {
                     continue;
                 };
-                // No request has the rows `any` and `other`.
+                // No request has the row `any`.
                 let figure = requested.get(&labels(row, table)).copied().unwrap_or_else(|| {
                     let cell = SheetTable::cell_at(
                         &held.sheet,

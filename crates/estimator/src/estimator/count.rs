@@ -4,7 +4,7 @@ use std::collections::{BTreeSet, HashMap};
 
 use error::Result;
 use publication::dimension::Dimension;
-use publication::{ANY, Manifest, OTHER};
+use publication::{ANY, Manifest};
 
 use super::visitors::Division;
 use super::{Estimator, Layout};
@@ -22,7 +22,43 @@ impl<'published> Estimator<'published> {
         request: &Request,
         product: Option<&str>,
     ) -> Result<Option<Answer<'published>>> {
-        let layouts = self.choose(request, product)?;
+        self.count_in(request, &self.choose(request, product)?)
+    }
+
+    /// The same, where a sum that lacks parts gives way to that of a table which hides less of it.
+    ///
+    /// Example: an authority's trips are the sum over its parts of the day, or over its destinations. If two parts of
+    /// the day are withheld and no destination is, the second sum is the figure.
+    pub(crate) fn fullest_count(&self, request: &Request) -> Result<Option<Answer<'published>>> {
+        let layouts = self.choose(request, None)?;
+        let Some(mut answer) = self.count_in(request, &layouts)? else { return Ok(None) };
+        let ([chosen], true) = (&layouts[..], answer.estimates.iter().any(|sum| sum.lacks_parts))
+        else {
+            return Ok(Some(answer));
+        };
+        for layout in self.alternatives_to(request, chosen)? {
+            let sums =
+                self.count_in(request, &[layout])?.into_iter().flat_map(|other| other.estimates);
+            let mut sums: HashMap<Vec<String>, Estimate> =
+                sums.map(|sum| (sum.labels.clone(), sum)).collect();
+            for sum in answer.estimates.iter_mut().filter(|sum| sum.lacks_parts) {
+                let is_fuller = |other: &Estimate| {
+                    other.value() > sum.value()
+                        || other.state == State::Published && !other.lacks_parts
+                };
+                if let Some(fuller) = sums.remove(&sum.labels).filter(is_fuller) {
+                    *sum = fuller;
+                }
+            }
+        }
+        Ok(Some(answer))
+    }
+
+    pub(super) fn count_in(
+        &self,
+        request: &Request,
+        layouts: &[Layout<'published>],
+    ) -> Result<Option<Answer<'published>>> {
         let Some(newest) = layouts.first() else { return Ok(None) };
         let mut answer = Answer {
             by: request.by.iter().map(|key| key_in(newest, *key)).collect(),
@@ -110,8 +146,8 @@ impl<'published> Estimator<'published> {
         let column =
             if is_headcount && compared_with.is_some() { "people" } else { layout.reading.column };
         let mut cells = layout.table.cells(column, &selection)?;
-        // `any` is the whole of which the other rows are parts, and `other` is what small rows leave over.
-        cells.retain(|cell| cell.labels.iter().all(|label| label != ANY && label != OTHER));
+        // `any` is the whole of which the other rows are parts.
+        cells.retain(|cell| cell.labels.iter().all(|label| label != ANY));
         let origin = Origin {
             compared_with,
             ..Origin::new(layout.release, layout.table.name(), layout.keys(), column)
@@ -127,7 +163,7 @@ impl<'published> Estimator<'published> {
             if let Some(days) = days { estimate.times(days) } else { estimate }
         };
         let mut estimates: Vec<Estimate> = cells.into_iter().map(estimate).collect();
-        self.take_out_crowds_next_door(layout, &mut estimates)?;
+        self.take_out_crowds_next_door(layout, column, &mut estimates)?;
         Ok(estimates)
     }
 

@@ -26,7 +26,10 @@ use crate::quantity::{Quantity, Source};
 /// With fewer other dates of its kind, a date has no usual figure.
 const LIKE_DATES_MIN: usize = 2;
 
-/// The people who were seen in a district on a date.
+/// A smaller share stays in, since any day may have as much more than its neighbours.
+const SPILT_MIN: f64 = 0.03;
+
+/// The customers who were counted in a district on a date.
 #[derive(Clone, Copy)]
 pub(super) struct Turnout {
     people: f64,
@@ -35,7 +38,7 @@ pub(super) struct Turnout {
     usual: f64,
 }
 
-/// The turnouts of one release that were read so far, by district and date.
+/// The turnouts of one column that were read so far, by district and date.
 pub(super) type Turnouts = BTreeMap<String, BTreeMap<Date, Turnout>>;
 
 struct NextDoor {
@@ -48,6 +51,7 @@ impl Estimator<'_> {
     pub(super) fn take_out_crowds_next_door(
         &self,
         layout: &Layout<'_>,
+        column: &'static str,
         cells: &mut [Estimate],
     ) -> Result<()> {
         if layout.keys() != [Dimension::PresentIn, Dimension::Day]
@@ -62,14 +66,14 @@ impl Estimator<'_> {
                 .or_insert_with_key(|code| self.district_map().neighbours(code));
         }
         let mut known = self.turnouts.borrow_mut();
-        let known = known.entry(layout.release.id.clone()).or_default();
+        let known = known.entry((layout.release.id.clone(), column)).or_default();
         let wanted = neighbours
             .values()
             .flatten()
             .map(|neighbour| neighbour.code)
             .chain(neighbours.keys().map(String::as_str));
         let lacking: BTreeSet<&str> = wanted.filter(|code| !known.contains_key(*code)).collect();
-        known.extend(self.read_turnouts(layout, &Vec::from_iter(lacking))?);
+        known.extend(self.read_turnouts(layout, column, &Vec::from_iter(lacking))?);
         for Estimate { labels, quantity, support, .. } in cells {
             let (Some(quantity), Ok(date)) = (quantity, labels[1].parse::<Date>()) else {
                 continue;
@@ -85,10 +89,9 @@ impl Estimator<'_> {
                     })
                 })
                 .collect();
-            let spilt = spilt(turnout, &next_door, &self.model.chosen)
-                .min(turnout.people - support.floor)
-                / turnout.people;
-            if spilt > 0.0 {
+            let spilt = spilt(turnout, &next_door, &self.model.chosen) / turnout.people;
+            let spilt = spilt.min(1.0 - support.floor / support.customers);
+            if spilt > SPILT_MIN {
                 let source = Source::named("crowd next door").of(&labels[0]).of(&labels[1]);
                 let kept = Quantity::exact(1.0 - spilt).with_error(
                     source,
@@ -102,7 +105,12 @@ impl Estimator<'_> {
     }
 
     /// Those of customers, since a weight changes with the people of its cell.
-    fn read_turnouts(&self, layout: &Layout<'_>, districts: &[&str]) -> Result<Turnouts> {
+    fn read_turnouts(
+        &self,
+        layout: &Layout<'_>,
+        column: &str,
+        districts: &[&str],
+    ) -> Result<Turnouts> {
         if districts.is_empty() {
             return Ok(Turnouts::new());
         }
@@ -112,13 +120,18 @@ impl Estimator<'_> {
         if let Some(table) = tables.iter().find(|table| table.name() == layout.table.name()) {
             // Finding each row in a long list costs more than reading them all.
             let only = [(Dimension::PresentIn, districts)];
-            for cell in table.cells("people", if districts.len() < 100 { &only } else { &[] })? {
+            for cell in table.cells(column, if districts.len() < 100 { &only } else { &[] })? {
                 // A date on which masts were out says nothing about the usual people.
                 if let Some(dates) = seen
                     .get_mut(cell.labels[0].as_str())
                     .filter(|_| cell.outage.is_none_or(|lost| lost < 0.1))
                 {
-                    dates.extend(cell.labels[1].parse().ok().zip(cell.people));
+                    dates.extend(
+                        cell.labels[1]
+                            .parse()
+                            .ok()
+                            .zip(cell.measured.map(|measured| measured.interval)),
+                    );
                 }
             }
         }

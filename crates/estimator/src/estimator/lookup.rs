@@ -153,25 +153,46 @@ impl<'published> Estimator<'published> {
         Ok(chosen)
     }
 
+    /// How many of a table's keys a request adds over; none if the table cannot answer it.
+    pub(super) fn keys_added_for(&self, request: &Request, layout: &Layout<'_>) -> Option<usize> {
+        let can_add = |key: &Dimension| {
+            request.measure.counted().adds_over(*key)
+                && (!is_place(*key) || self.published.sees_all_places())
+        };
+        let has_keys =
+            request.keys().all(|named| layout.keys().iter().any(|key| are_alike(named, *key)));
+        let added = layout.keys_to_add(request);
+        (has_keys && added.iter().all(can_add)).then_some(added.len())
+    }
+
+    /// The other tables of a release that give a month's sum with as few keys to add over as the chosen one.
+    pub(super) fn alternatives_to(
+        &self,
+        request: &Request,
+        chosen: &Layout<'published>,
+    ) -> Result<Vec<Layout<'published>>> {
+        let mut layouts =
+            self.tables_of(chosen.reading, chosen.release.period.parse()?, request.basis)?;
+        layouts.retain(|layout| {
+            !matches!(request.when, When::Days(_))
+                && layout.release.id == chosen.release.id
+                && layout.table.name() != chosen.table.name()
+                && self.keys_added_for(request, layout) == self.keys_added_for(request, chosen)
+        });
+        Ok(layouts)
+    }
+
     fn best(
         &self,
         request: &Request,
         readings: &[Reading],
         month: Period,
     ) -> Result<Vec<Layout<'published>>> {
-        let counted = request.measure.counted();
-        let can_add = |key: &Dimension| {
-            counted.adds_over(*key) && (!is_place(*key) || self.published.sees_all_places())
-        };
         let mut fitting = Vec::new();
         for (preference, reading) in readings.iter().enumerate() {
             for layout in self.tables_of(*reading, month, request.basis)? {
-                let added = layout.keys_to_add(request);
-                let has_keys = request
-                    .keys()
-                    .all(|named| layout.keys().iter().any(|key| are_alike(named, *key)));
-                if has_keys && added.iter().all(can_add) {
-                    fitting.push(((added.len(), preference, layout.hidden_share()), layout));
+                if let Some(added) = self.keys_added_for(request, &layout) {
+                    fitting.push(((added, preference, layout.hidden_share()), layout));
                 }
             }
         }

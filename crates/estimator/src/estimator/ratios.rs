@@ -129,10 +129,25 @@ impl<'published> Estimator<'published> {
             .choose(&request, same)?
             .first()
             .is_some_and(|layout| layout.keys_to_add(&request).is_empty());
-        let Some(other) = self.count(&request, product.or(same.filter(|_| is_measured_beside)))?
+        let Some(mut other) =
+            self.count(&request, product.or(same.filter(|_| is_measured_beside)))?
         else {
             return Ok(None);
         };
+        // A total that lacks parts is taken from the dividend's own table instead.
+        if other.table != answer.table
+            && other.estimates.iter().any(|sum| sum.lacks_parts)
+            && request.filters.is_empty()
+            && request.by.is_empty()
+        {
+            let mut layouts = self.layouts(request.measure, &request.when, request.basis)?;
+            layouts.retain(|layout| {
+                layout.release.id == release.id
+                    && layout.table.name() == answer.table
+                    && self.keys_added_for(&request, layout).is_some()
+            });
+            other = self.count_in(&request, &layouts[..layouts.len().min(1)])?.unwrap_or(other);
+        }
         let has_same_days =
             other.releases[0].days().is_none_or(|days| Some(days) == release.days());
         if other.basis != answer.basis
@@ -146,8 +161,13 @@ impl<'published> Estimator<'published> {
                 answer.releases.iter().all(|known| known.id != release.id).then_some(release),
             );
         }
-        let estimates =
-            other.estimates.into_iter().map(|estimate| (estimate.labels.clone(), estimate));
+        // Only two sums of one table can lack the same parts.
+        let is_usable = |divisor: &Estimate| !divisor.lacks_parts || other.table == answer.table;
+        let estimates = other
+            .estimates
+            .into_iter()
+            .filter(is_usable)
+            .map(|estimate| (estimate.labels.clone(), estimate));
         Ok(Some(Divisors { by: other.by, estimates: estimates.collect() }))
     }
 }

@@ -232,3 +232,15 @@ fn the_busiest_day_is_named_only_if_it_stands_out() {
     };
     assert_eq!((contenders(300.0).len(), contenders(20_000.0)), (7, vec![2]));
 }
+
+#[test]
+fn a_weekend_is_compared_with_working_days_by_its_average_day() {
+    let operator = Operator::of([Release::footfall("2026-10", "1-21", |_, day| habit(day))]);
+    let compared = |measure| {
+        let weekend =
+            Request::new(measure).only(D::PresentIn, ["LU1"]).during(days("2026-10-10", 2));
+        operator.one(&weekend.against(Against::When(days("2026-10-05", 5)))).comparison.unwrap()
+    };
+    assert!((compared(&DAILY_VISITORS).change().unwrap().percent.value + 60.0).abs() < 0.1);
+    assert!(matches!(compared(&VISITS), Comparison::Break(Break::OtherDays)));
+}

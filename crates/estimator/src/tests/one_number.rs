@@ -1,6 +1,7 @@
 //! One thing has one number, however it is asked for.
 
-use publication::dimension::Dimension as D;
+use publication::dimension::bands::{ACTIVITIES, PURPOSES};
+use publication::dimension::{DAY_TYPES, Dimension as D};
 use reference::AgeBand;
 
 use super::operator::{DISTRICTS, Operator, Release, days};
@@ -139,4 +140,34 @@ fn all_measured_days_are_their_month_and_visits_are_its_daily_visitors_times_tho
     );
     let daily = operator.one(&month.clone().of(&DAILY_VISITORS)).value().unwrap();
     assert!((operator.one(&month).value().unwrap() - 14.0 * daily).abs() < 1e-6);
+}
+
+/// The labels are the product's own, among which `other` is a purpose and an activity.
+#[test]
+fn every_division_of_trips_gives_the_same_total_and_a_withheld_part_gives_way_to_a_whole_one() {
+    let divisions = [
+        (D::Purpose, &PURPOSES[..]),
+        (D::OriginActivity, &ACTIVITIES[..]),
+        (D::DayType, &DAY_TYPES[..]),
+    ];
+    let total = |release: Release| {
+        let total = Operator::of([release])
+            .one(&Request::new(&measure::TRIPS).only(D::Origin, ["LU1"]))
+            .figure()
+            .unwrap();
+        format!("{} {}", total.value, total.high.is_some())
+    };
+    for (position, division @ (_, labels)) in divisions.into_iter().enumerate() {
+        let (origins, other) = ((D::Origin, &DISTRICTS[..]), divisions[(position + 1) % 3]);
+        // The other districts are hidden, so that this is not the table that hides least.
+        let whole = || {
+            Release::new("trips", "2026-10", "1-14").with(&[origins, division], &["rows"], |row| {
+                f64::from(row[0] == "LU1") * 60_000.0 / crate::float(labels.len())
+            })
+        };
+        let mut both = whole()
+            .with(&[origins, other], &["rows"], |row| f64::from(row[1] != other.1[0]) * 9_000.0);
+        both.manifest.cells_withdrawn = 7;
+        assert_eq!([total(whole()), total(both)], ["60000 true"; 2], "{labels:?}");
+    }
 }

@@ -10,8 +10,8 @@ use estimator::{Model, Quantity, SheetTable};
 use publication::dimension::Dimension;
 use publication::dimension::bands::{PASSER, STAYERS};
 use publication::{
-    ALL, Estimate, Filter, Manifest, Measure, OTHER, Partition, Publication, Row, Sheet, View,
-    Weighted, Word,
+    ALL, Estimate, Filter, Manifest, Measure, Partition, Publication, Row, Sheet, View, Weighted,
+    Word,
 };
 
 use super::OPEN;
@@ -95,7 +95,7 @@ impl<'answer> Corrections<'answer> {
         let Some(question) = &self.manifest.question else { return false };
         let label = |key: Dimension| {
             let position = self.sheet.keys.iter().position(|other| *other == key)?;
-            Some(row.labels[position].as_str()).filter(|label| ![ALL, OTHER].contains(label))
+            Some(row.labels[position].as_str()).filter(|label| *label != ALL)
         };
         let is_filtered =
             |filter: &Filter| decides_kind(filter.dimension) && label(filter.dimension).is_none();

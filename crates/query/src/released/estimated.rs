@@ -6,7 +6,7 @@ use arrow::array::RecordBatch;
 use arrow::datatypes::{DataType, Field, Schema};
 use error::Code;
 use estimator::measure::{self, Unit};
-use estimator::{Answer, Comparison, Estimate, Estimator, Figure, Form, Request, When};
+use estimator::{Answer, Comparison, Estimate, Estimator, Figure, Form, Request, State, When};
 use publication::dimension::Dimension;
 use serde_json::{Map, Value, json};
 
@@ -49,10 +49,22 @@ impl Estimated {
         request: &Request,
         notices: Vec<String>,
     ) -> Result<Self> {
-        let answer = estimator.answer(request)?;
+        let mut answer = estimator.answer(request)?;
         let count = answer.estimates.len();
         if count == 0 {
             check_labels(estimator, request, &answer)?;
+            // A hidden or pooled pair of places has no row, but whoever names it is told its state.
+            let places = request
+                .filters
+                .iter()
+                .filter(|filter| filter.key.level().is_some() || filter.key.is_zone());
+            if request.by.is_empty() && places.count() > 1 {
+                answer.estimates.push(Estimate::absent(
+                    Vec::new(),
+                    State::Withheld,
+                    request.measure.unit,
+                ));
+            }
         }
         if count > ESTIMATES_MAX {
             return Err(Error::input(Code::I52, format!("the request has {count} estimates"))

@@ -94,10 +94,20 @@ impl Estimator<'_> {
                 );
             }
         }
-        // Two single days may be any days of the week: whoever names them wants just them compared.
+        // Whoever names other days of the week, such as a weekend against working days, wants just them compared.
         let are_single_days = days_now.len() == 1 && days_before.len() == 1;
+        let are_other_weekdays = days_now
+            .iter()
+            .all(|day| days_before.iter().all(|earlier| earlier.weekday() != day.weekday()));
+        if has_named_days
+            && are_other_weekdays
+            && over_days == OverDays::Sum
+            && days_now.len() != days_before.len()
+        {
+            return Ok(Err(Break::OtherDays));
+        }
         let mut plain = paired(answer, before, <[String]>::to_vec);
-        if are_single_days && has_named_days || days_now.is_empty() {
+        if (are_single_days || are_other_weekdays) && has_named_days || days_now.is_empty() {
             return Ok(Ok(plain));
         }
         // A sum grows in step with its days, so it can be taken for each day. Different people grow more slowly.

@@ -48,14 +48,16 @@ impl Estimator<'_> {
                 named.iter().flat_map(|code| map.neighbours(code)).map(|neighbour| neighbour.code);
             wide.only(Dimension::PresentIn, around.chain(named.iter().map(String::as_str)))
         };
-        let (wide_now, wide_before) = (widen(now), widen(other));
-        let Some((wide_answer, before)) = self.levels(&wide_now)?.zip(self.levels(&wide_before)?)
-        else {
-            return Ok(());
-        };
-        let Ok(around) = self.on_one_calendar(&wide_now, &wide_answer, &wide_before, &before)?
-        else {
-            return Ok(());
+        // A list of all districts has the neighbours already.
+        let around = if named.is_none() && now.by.first() == Some(&Dimension::PresentIn) {
+            pairs.clone()
+        } else {
+            let (wide_now, wide_before) = (widen(now), widen(other));
+            let Some((wide, before)) = self.levels(&wide_now)?.zip(self.levels(&wide_before)?)
+            else {
+                return Ok(());
+            };
+            self.on_one_calendar(&wide_now, &wide, &wide_before, &before)?.unwrap_or_default()
         };
         let position = answer.by.iter().position(|key| *key == Dimension::PresentIn);
         let days = match &now.when {
