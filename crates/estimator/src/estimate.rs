@@ -206,6 +206,16 @@ impl Estimate {
         self.published().map(|quantity| self.limited(quantity.value(), quantity.noise_range()))
     }
 
+    /// Its state as programs read it: a sum that lacks parts is `partial`.
+    #[must_use]
+    pub fn state_name(&self) -> &'static str {
+        if self.state == State::Published && self.lacks_parts {
+            "partial"
+        } else {
+            self.state.name()
+        }
+    }
+
     /// Its value, unrounded.
     #[must_use]
     pub fn value(&self) -> Option<f64> {

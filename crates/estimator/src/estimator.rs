@@ -7,6 +7,7 @@ mod count;
 mod crowds_next_door;
 mod lookup;
 mod neighbours;
+mod other_tables;
 mod ratios;
 mod visitors;
 

@@ -11,6 +11,7 @@ mod cell;
 mod consent;
 mod homes;
 mod inputs;
+mod mixes;
 mod ways;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -121,22 +122,21 @@ impl Weigher {
         let error = if scope.view == View::Subscriber { 0.0 } else { MIX_ERROR };
         let (mut rows, mut words) = (BTreeMap::new(), Words::default());
         for table in &tables {
-            let mixes = mixes(table, &tables);
+            let mixes = mixes::of(
+                table,
+                &tables,
+                scope.inherits_mixes && !scope.properties.is_base_of_weights,
+            );
             let own = table.by.iter().map(|it| it.1);
             let own = own.chain(scope.filters.iter().map(|it| it.dimension));
             let is_housed = is_framed || own.clone().any(Dimension::is_home);
-            let by = words.of(&named(own.chain(mixes.iter().flat_map(|it| it.0.iter().copied()))));
+            let by =
+                words.of(&named(own.chain(mixes.iter().flat_map(|mix| mix.added.iter().copied()))));
             for (at, row, weight) in &table.rows {
-                let (Some(weight), Some(people)) = (weight, row.people) else { continue };
-                let (labels, people) = (labels(row, &table.by), Ratio::from(people).value);
-                let tilt = |parts: &Mass| {
-                    // People of hidden parts keep the assumed mix.
-                    let rest = (people - parts.customers).max(0.0);
-                    (parts.adults / weight.value + rest) / (parts.customers + rest)
-                };
+                let Some(weight) = weight else { continue };
                 // Each cell of the residents is fitted to the census already, so its parts would add only their noise.
                 let mixes = mixes.iter().filter(|_| !scope.properties.is_base_of_weights);
-                let tilt: f64 = mixes.filter_map(|it| it.1.get(&labels)).map(tilt).product();
+                let tilt: f64 = mixes.map(|mix| mix.factor(row)).product();
                 let most = f64::from(W_MAX);
                 let value = weight.value * tilt * if is_housed { 1.0 } else { self.housed };
                 let own = [value.clamp(1.0 / most, most), weight.noise, error * weight.spread];
@@ -171,43 +171,6 @@ fn named(dimensions: impl Iterator<Item = Dimension>) -> String {
     let names: Vec<&str> =
         dimensions.filter_map(name).collect::<BTreeSet<_>>().into_iter().collect();
     if names.is_empty() { ALL.to_owned() } else { names.join(" ") }
-}
-
-/// The attributes that a finer table adds, and its published customers and their adults in each coarser cell.
-type Mix<'sheet> = (Vec<Dimension>, BTreeMap<Vec<&'sheet str>, Mass>);
-
-/// The mixes that other tables publish of a table's cells: at most one for each of home, gender and age band.
-fn mixes<'sheet>(whole: &Table<'_>, tables: &[Table<'sheet>]) -> Vec<Mix<'sheet>> {
-    let kind = |it: Dimension| match it {
-        Dimension::GenderPlus => Dimension::Gender,
-        home if home.is_home() => Dimension::Sector,
-        other => other,
-    };
-    let is_finer =
-        |it: &&Table<'_>| !it.is_remainder && whole.by.iter().all(|own| it.by.contains(own));
-    let mut finer: Vec<&Table<'_>> = tables.iter().filter(is_finer).collect();
-    finer.sort_by_key(|it| std::cmp::Reverse(it.rows.len()));
-    let mut known: BTreeSet<Dimension> = whole.by.iter().map(|it| kind(it.1)).collect();
-    let mut mixes = Vec::new();
-    for table in finer.into_iter().filter(|it| !whole.is_remainder && !it.rows.is_empty()) {
-        let added = table.by.iter().filter(|it| !whole.by.contains(it)).map(|it| it.1);
-        let added: Vec<Dimension> = added.collect();
-        let is_new = |it: &Dimension| it.partitions_people() && !known.contains(&kind(*it));
-        if added.is_empty() || !added.iter().all(is_new) {
-            continue;
-        }
-        known.extend(added.iter().copied().map(kind));
-        let mut parts = BTreeMap::<_, Mass>::new();
-        for (_, row, weight) in &table.rows {
-            if let Some((people, weight)) = row.people.zip(*weight) {
-                let people = Ratio::from(people).value;
-                *parts.entry(labels(row, &whole.by)).or_default() +=
-                    Mass::of(people, people * weight.value);
-            }
-        }
-        mixes.push((added, parts));
-    }
-    mixes
 }
 
 /// The places that cells name, each summed once.

@@ -12,6 +12,8 @@ use vault::population::Census;
 /// Weighs the cells of releases and answers.
 pub struct Weigher {
     weights: weights::Weigher,
+    /// Whether the residents were released since there are corrections.
+    inherits_mixes: bool,
 }
 
 impl Weigher {
@@ -27,7 +29,10 @@ impl Weigher {
             zones: zones.collect(),
             is_regional: census.is_regional(),
         };
-        Self { weights: weights::Weigher::new(codes, residents, manifest, &census) }
+        Self {
+            weights: weights::Weigher::new(codes, residents, manifest, &census),
+            inherits_mixes: super::corrections::version_of(manifest).is_some(),
+        }
     }
 
     /// What the weights are based on.
@@ -46,6 +51,7 @@ impl Weigher {
             properties: plan.properties(),
             floor: plan.floor.people(),
             is_question: plan.is_question(),
+            inherits_mixes: self.inherits_mixes,
             merges_labels: !plan.selection().merges.is_empty(),
         };
         self.weights.weigh(&scope, sheet)

@@ -16,7 +16,7 @@ use super::ratios::{Rest, unguarded_percentages};
 use super::{Estimator, Layout};
 use crate::estimate::{Estimate, State, Support};
 use crate::float;
-use crate::measure::{PEOPLE, Unit};
+use crate::measure::{PEOPLE, Unit, VISITORS};
 use crate::model::Chosen;
 use crate::published::Basis;
 use crate::quantity::{Quantity, Source};
@@ -110,6 +110,41 @@ impl<'published> Estimator<'published> {
             }
         }
         Ok(None)
+    }
+
+    /// Gives the shares of districts' visitors by home the figures of their catchments, and leaves any others as they are.
+    pub(super) fn take_shares_of_catchments(
+        &self,
+        request: &Request,
+        layout: &Layout<'published>,
+        shares: &mut [Estimate],
+    ) -> Result<()> {
+        let position_of = |key: Dimension| layout.keys().iter().position(|other| *other == key);
+        let is_by_home = *request.measure == VISITORS
+            && layout.keys().len() == 2
+            && request.by.last() == Some(&Dimension::District);
+        let Some(place_position) = position_of(Dimension::PresentIn).filter(|_| is_by_home) else {
+            return Ok(());
+        };
+        let mut parts = BTreeMap::<String, Vec<Estimate>>::new();
+        for mut part in self.read(layout, &request.filters, Unit::People)? {
+            parts.entry(part.labels.remove(place_position)).or_default().push(part);
+        }
+        let homes = Homes::read(self, layout, &request.without(|key| key == Dimension::District))?;
+        let mut found = BTreeMap::new();
+        for (place, parts) in parts {
+            for mut share in homes.shares(&place, parts).into_iter().flat_map(|shares| shares.homes)
+            {
+                share.labels.splice(..0, (request.by.len() > 1).then(|| place.clone()));
+                found.insert(share.labels.clone(), share.guarded());
+            }
+        }
+        for share in shares {
+            *share = found.remove(&share.labels).unwrap_or_else(|| {
+                Estimate::absent(share.labels.clone(), State::Withheld, Unit::Percent)
+            });
+        }
+        Ok(())
     }
 
     /// The pools of a place in a table of pairs; none if it has none.

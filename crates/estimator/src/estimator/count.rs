@@ -25,35 +25,6 @@ impl<'published> Estimator<'published> {
         self.count_in(request, &self.choose(request, product)?)
     }
 
-    /// The same, where a sum that lacks parts gives way to that of a table which hides less of it.
-    ///
-    /// Example: an authority's trips are the sum over its parts of the day, or over its destinations. If two parts of
-    /// the day are withheld and no destination is, the second sum is the figure.
-    pub(crate) fn fullest_count(&self, request: &Request) -> Result<Option<Answer<'published>>> {
-        let layouts = self.choose(request, None)?;
-        let Some(mut answer) = self.count_in(request, &layouts)? else { return Ok(None) };
-        let ([chosen], true) = (&layouts[..], answer.estimates.iter().any(|sum| sum.lacks_parts))
-        else {
-            return Ok(Some(answer));
-        };
-        for layout in self.alternatives_to(request, chosen)? {
-            let sums =
-                self.count_in(request, &[layout])?.into_iter().flat_map(|other| other.estimates);
-            let mut sums: HashMap<Vec<String>, Estimate> =
-                sums.map(|sum| (sum.labels.clone(), sum)).collect();
-            for sum in answer.estimates.iter_mut().filter(|sum| sum.lacks_parts) {
-                let is_fuller = |other: &Estimate| {
-                    other.value() > sum.value()
-                        || other.state == State::Published && !other.lacks_parts
-                };
-                if let Some(fuller) = sums.remove(&sum.labels).filter(is_fuller) {
-                    *sum = fuller;
-                }
-            }
-        }
-        Ok(Some(answer))
-    }
-
     pub(super) fn count_in(
         &self,
         request: &Request,
@@ -101,7 +72,26 @@ impl<'published> Estimator<'published> {
         }
         let add_up = |(labels, parts)| add_up(request, newest, &found, labels, parts);
         answer.estimates.extend(groups.into_iter().map(add_up));
+        if newest.is_of_pairs()
+            && answer.estimates.iter().any(|sum| !sum.lacks_parts)
+            && self.lies_partly_in_pools(request, newest)?
+        {
+            answer.estimates.iter_mut().for_each(|sum| sum.lacks_parts = true);
+        }
         Ok(Some(answer))
+    }
+
+    /// Whether a request adds up all pairs with a far end, which some near ends may have only within a pool.
+    fn lies_partly_in_pools(&self, request: &Request, layout: &Layout<'_>) -> Result<bool> {
+        let added = layout.keys_to_add(request);
+        if !added.iter().copied().any(is_place) {
+            return Ok(false);
+        }
+        let pools = self.published.pools(layout.release)?.tables.remove(layout.table.name());
+        Ok(pools.is_some_and(|pools| {
+            !added.contains(&pools.far)
+                && pools.places().iter().any(|place| !place.pools.is_empty())
+        }))
     }
 
     /// The cells of one table that a request selects, each with all its labels.

@@ -97,8 +97,13 @@ impl<'published> Estimator<'published> {
         }
         for mut parts in wholes {
             let total = totals.as_ref().and_then(|totals| totals.of(&answer.by, &parts[0]));
+            // A total that is itself the sum of the published parts says nothing of the others.
+            let total = total.filter(|total| !total.lacks_parts);
             let rest = Rest::of(&mut parts, lists_hidden, total.map(|total| &total.support));
             answer.estimates.extend(percentages(parts, rest.as_ref()));
+        }
+        if let [layout] = &layouts[..] {
+            self.take_shares_of_catchments(&of_parts, layout, &mut answer.estimates)?;
         }
         if let Some(wanted) = request.labels_of(divided) {
             let is_wanted = |label: &String| {

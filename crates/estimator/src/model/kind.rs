@@ -233,6 +233,14 @@ impl Kind {
                 View::Trip if labels.of(Dimension::Purpose) == Some("home_work") => {
                     Some(Self::Anchors)
                 }
+                // Nearly all who live in an authority travel within it on some day.
+                View::Trip
+                    if origin.keys.len() == 2
+                        && labels.of(Dimension::OriginLad).is_some()
+                        && labels.is_one_place_twice() == Some(true) =>
+                {
+                    Some(Self::Anchors)
+                }
                 View::Trip => Some(Self::AwaySeen),
                 View::Stay | View::ZonePresence | View::Pair => {
                     Some(Self::of_people_with_a_stay(rows, labels))

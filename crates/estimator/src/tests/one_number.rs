@@ -171,3 +171,61 @@ fn every_division_of_trips_gives_the_same_total_and_a_withheld_part_gives_way_to
         assert_eq!([total(whole()), total(both)], ["60000 true"; 2], "{labels:?}");
     }
 }
+
+#[test]
+fn the_shares_of_homes_are_those_of_the_catchment() {
+    let operator = generated(4);
+    for place in DISTRICTS {
+        let catchment = Estimator::new(&operator)
+            .unwrap()
+            .catchment(D::PresentIn, place, &When::Newest)
+            .unwrap()
+            .unwrap();
+        let shares = operator.all(
+            &Request::new(&VISITORS)
+                .only(D::PresentIn, [place])
+                .by(D::District)
+                .in_form(Form::Share),
+        );
+        assert!(catchment.homes.len() > 1);
+        for home in &catchment.homes {
+            assert_eq!(
+                stated(home),
+                stated(shares.iter().find(|share| share.labels == home.labels).unwrap())
+            );
+        }
+    }
+}
+
+#[test]
+fn a_share_of_pairs_holds_its_truth_or_is_withheld_whichever_pairs_are_hidden() {
+    let (mut rng, mut published) = (fastrand::Rng::with_seed(5), 0);
+    for hidden_share in [0.0, 0.2, 0.5, 0.7] {
+        // Every pair truly has 1,000 commuters.
+        let mut release = Release::new("commuting", "2026-10", "1-14").with(
+            &[(D::NightHome, &DISTRICTS), (D::Workplace, &DISTRICTS)],
+            &["rows"],
+            |_| f64::from(rng.f64() >= hidden_share) * 1_000.0,
+        );
+        release.manifest.cells_withdrawn = 1;
+        let request = Request::new(&measure::COMMUTERS)
+            .by(D::Workplace)
+            .by(D::NightHome)
+            .in_form(Form::Share);
+        for share in Operator::of([release]).all(&request).iter().filter_map(Estimate::figure) {
+            assert!((share.value - 100.0 / 7.0).abs() < 0.1, "{share:?}");
+            published += 1;
+        }
+    }
+    assert!(published >= 49);
+}
+
+#[test]
+fn the_average_weekend_is_the_mean_of_its_dates() {
+    let operator =
+        Operator::of([Release::footfall("2026-10", "1-9", |_, day| 900.0 * f64::from(day.day()))]);
+    let place = Request::new(&DAILY_VISITORS).only(D::PresentIn, ["LU1"]);
+    let of_dates = stated(&operator.one(&place.clone().during(days("2026-10-03", 2))));
+    assert_eq!(stated(&operator.all(&place.clone().by(D::DayType))[1]), of_dates);
+    assert_eq!(stated(&operator.one(&place.only(D::DayType, ["weekend"]))), of_dates);
+}

@@ -39,4 +39,6 @@ pub struct Scope<'plan> {
     pub is_question: bool,
     /// Whether one label may stand for several.
     pub merges_labels: bool,
+    /// Whether the parts of a cell take its mix of ages, genders and homes. Earlier answers keep their weights without.
+    pub inherits_mixes: bool,
 }

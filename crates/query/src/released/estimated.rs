@@ -192,7 +192,7 @@ impl Writer<'_> {
         let mut written = json!({
             "labels": labels,
             "names": names,
-            "state": estimate.state,
+            "state": estimate.state_name(),
             "value": value,
             "low": low,
             "high": high,
@@ -233,7 +233,7 @@ impl Writer<'_> {
                 row.extend(self.name(&label).map(Some));
             }
             row.extend(texts(estimate.figure(), decimals));
-            row.push(Some(estimate.state.name().to_owned()));
+            row.push(Some(estimate.state_name().to_owned()));
             if is_compared {
                 let change = estimate.comparison.as_ref().and_then(Comparison::change);
                 row.extend(texts(change.map(|change| change.percent), Unit::Percent.decimals()));

@@ -199,6 +199,36 @@ fn a_cell_takes_the_mix_of_its_published_parts() {
 }
 
 #[test]
+fn the_women_and_men_of_a_site_add_up_to_it_whatever_its_ages_are() {
+    let mut weigher = weigher(&codes(), by_age(), tenfold(AgeBand::A75Plus, 20_000.0), 0.0);
+    weigher.inherits_mixes = true;
+    let mut random = fastrand::Rng::with_seed(1);
+    for _ in 0..10 {
+        let ages = BANDS.map(|_| random.i64(50..2_000));
+        let all: i64 = ages.iter().sum();
+        let mut rows = vec![row("site", &["a.example", ALL, ALL], Some(all))];
+        rows.extend(
+            [("F+", all / 3), ("M+", all - all / 3)].map(|(gender, people)| {
+                row("site_gender", &["a.example", gender, ALL], Some(people))
+            }),
+        );
+        rows.extend(
+            BANDS
+                .iter()
+                .zip(ages)
+                .map(|(band, people)| row("site_age", &["a.example", ALL, band], Some(people))),
+        );
+        let weighted = weigher.weigh(&plan(), &sheet(&KEYS, rows));
+        let [site, genders, ages] = [0..1, 1..3, 3..10]
+            .map(|rows| rows.map(|row| weighted.rows[&row].people.unwrap().value).sum::<i64>());
+        assert!(
+            (genders - site).abs().max((ages - site).abs()) < site / 500,
+            "{site} {genders} {ages}"
+        );
+    }
+}
+
+#[test]
 fn people_of_another_gender_are_among_the_women_and_the_men_of_the_census() {
     let residents =
         ["F+", "M+"].map(|it| row("area_gender_plus", &[ALL, "SG", it, ALL], Some(500)));
