@@ -69,7 +69,7 @@ def make(program: Path, data: Path, world: Path, scratch: Path) -> None:
         return
     words = [str(data / word) if word.endswith(".csv") else word for word in words]
     parser = lives.replay.arguments("diaries")
-    parser.add_argument("--days-before", type=int, default=0, choices=[0, 8, 15], help="from a Monday to the month's end")
+    parser.add_argument("--days-before", type=int, default=0, choices=[0, 8, 15], help="in the earlier month")
     parser.add_argument("--rise", type=float, default=1, help="how many times as many people go out afterwards")
     parser.add_argument("--postcodes", action="store_true", help="Leeds by postcodes instead of census areas")
     options = parser.parse_args([str(data / "diaries/nhts2022.csv.gz"), *words])
