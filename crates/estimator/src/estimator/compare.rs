@@ -10,6 +10,7 @@ use std::collections::HashMap;
 
 use error::Result;
 use jiff::ToSpan;
+use publication::dimension::Dimension;
 use publication::{Inference, Period};
 
 use super::Estimator;
@@ -120,7 +121,15 @@ impl<'published> Estimator<'published> {
             } else {
                 When::UpTo(month.before()?)
             };
-            let layouts = self.choose(&now.clone().during(month), None)?;
+            let earlier = now.clone().during(month);
+            let mut layouts = self.choose(&earlier, None)?;
+            if layouts.is_empty() {
+                // Kinds of day may come from dates.
+                layouts = self.choose(
+                    &earlier.without(|key| key == Dimension::DayType).by(Dimension::Day),
+                    None,
+                )?;
+            }
             return layouts
                 .first()
                 .map(|layout| layout.release.period.parse().map(When::Month))

@@ -44,8 +44,9 @@ fn unchanged_habits_are_no_change_whichever_days_two_months_have() {
         });
         let snapshots = format!("{} against {}", now.manifest.snapshot, before.manifest.snapshot);
         let operator = Operator::of([before, now]);
-        for measure in [&VISITS, &DAILY_VISITORS] {
-            let month = change(&operator, Request::new(measure), "LU1");
+        let daily = Request::new(&DAILY_VISITORS);
+        for request in [Request::new(&VISITS), daily.clone().only(D::DayType, ["weekday"]), daily] {
+            let month = change(&operator, request, "LU1");
             assert!(month.percent.value.abs() < 0.1 && !month.is_clear(), "{snapshots}: {month:?}");
         }
     }

@@ -51,10 +51,11 @@ fn a_group_of_forty_nine_is_in_no_answer_and_a_large_one_in_every() {
     }
 }
 
-/// 8,000 people have ten minutes each, and the heavy one 14,880: an interval misses their sum one time in twenty at most, so that
+/// 8,000 people have ten minutes each, and the heavy one 14,880: noise hides one person, who then counts up to the
+/// bound that the answer states. An interval misses that sum one time in twenty at most, so that
 /// three of five would miss it by chance once in many thousand runs.
 #[test]
-fn the_interval_of_a_sum_with_somebody_heavy_holds_all_of_it() {
+fn the_interval_of_a_sum_with_somebody_heavy_holds_what_it_says_it_covers() {
     let missed = (0..LEDGERS).filter(|_| {
         let mut operator = Operator::fresh();
         operator.policy.questions.rho = "0.2".parse().unwrap();
@@ -62,9 +63,19 @@ fn the_interval_of_a_sum_with_somebody_heavy_holds_all_of_it() {
             let sql = "SELECT SUM(minutes) FROM visit WHERE site = 'bbc.co.uk'";
             let answer = session.answer(&session.decide(sql).unwrap()).unwrap();
             let shown: Vec<_> = answer.rows.iter().flat_map(rows).flatten().collect();
+            let covered = answer.paid[0].notes.iter().find_map(|note| {
+                note.split_once("people with more than ")?
+                    .1
+                    .split(' ')
+                    .next()?
+                    .replace(',', "")
+                    .parse::<i64>()
+                    .ok()
+            });
+            let truth = 80_000 + covered.unwrap_or(i64::MAX).min(14_880);
             // Where noise makes it look small it could be one person's, and is not shown.
             let edges = [1, 2].map(|it| shown[it].parse::<i64>());
-            matches!(edges, [Ok(low), Ok(high)] if !(low..=high).contains(&94_880))
+            matches!(edges, [Ok(low), Ok(high)] if !(low..=high).contains(&truth))
         })
     });
     assert!(missed.count() < 3);

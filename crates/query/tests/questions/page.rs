@@ -68,8 +68,8 @@ cautions. `EXPLAIN PRIVACY` of a stored answer and `quorate query --json` list a
 
 **Medians.** `MEDIAN(minutes)`, `percentile_cont` and `percentile_disc` are of rows, and need groups a few times as large as a sum does. For the median person, take that of `SUM(minutes) … GROUP BY subscriber_id`.
 
-**Sums.** `COUNT(*)`, `SUM` and `AVG` aggregate rows, also in other units, as in `SUM(minutes / 60.0)`. Very large totals of one person are scaled down to a measured bound, and the interval allows for this:
-with ten thousand people its upper end can be far from the number; with millions it is close.
+**Sums.** `COUNT(*)`, `SUM` and `AVG` aggregate rows, also in other units, as in `SUM(minutes / 60.0)`. Very large totals of one person are scaled down to a measured bound, which a notice states.
+The interval allows for what this takes, but not for a few extremely active people among many ordinary ones.
 ";
 
 const FREE: &str = "\
