@@ -7,14 +7,14 @@ pub struct Precision {
 }
 
 impl Precision {
-    /// The largest power of ten that fits twice into the nearer side of a range, and no finer than `decimals`.
-    /// Rounding then moves a figure by a quarter of that side at most.
+    /// The largest power of ten that fits four times into the nearer side of a range, and no finer than `decimals`.
+    /// Rounding then moves a figure by an eighth of that side at most, and widens its range little.
     pub fn of(value: f64, (lo, hi): (f64, Option<f64>), decimals: u8) -> Self {
         // A side of no width was cut off, at the floor or at 100 %, and says nothing about the error.
         let sides = [Some(value - lo), hi.map(|hi| hi - value)];
         let side = sides.into_iter().flatten().filter(|side| *side > 0.0).reduce(f64::min);
         // A figure always keeps its first digit.
-        let widest = (side.unwrap_or_default() / 2.0).min(value.abs());
+        let widest = (side.unwrap_or_default() / 4.0).min(value.abs());
         Self { step: 10_f64.powf(widest.log10().floor().max(-f64::from(decimals))) }
     }
 
@@ -49,9 +49,10 @@ mod tests {
             (33_182.0, (33_120.0, Some(70_001.0)), 0, "33180 33120 70010"),
             (50.0, (50.0, Some(400.0)), 0, "50 50 400"),
             (1_234.0, (1_234.0, Some(1_234.0)), 0, "1234 1234 1234"),
-            (1_234.0, (900.0, None), 0, "1200 900 inf"),
+            (1_234.0, (800.0, None), 0, "1200 800 inf"),
+            (116_912.0, (89_880.0, Some(152_174.0)), 0, "117000 89000 153000"),
             (12.34, (12.1, Some(12.6)), 1, "12.3 12.1 12.6"),
-            (12.34, (9.9, Some(15.1)), 1, "12 9 16"),
+            (12.34, (7.9, Some(17.1)), 1, "12 7 18"),
         ] {
             let precision = Precision::of(value, ends, decimals);
             let (lo, hi) = precision.outwards(ends);
