@@ -4,6 +4,7 @@ use error::Result;
 use jiff::ToSpan;
 use jiff::civil::{Date, ISOWeekDate, Weekday};
 use publication::dimension::{self, Dimension};
+use publication::pools::is_pool;
 use reference::Geography;
 
 use super::{Against, Filter, Form, Request, When, refusal};
@@ -57,7 +58,7 @@ impl Request {
                 "measure" | "period" | "by" | "form" | "against" | "basis" => continue,
                 _ if labels.is_empty() => continue,
                 "place" => places.subject(&labels)?,
-                "to" => places.far_end(&labels)?,
+                "to" => places.far_end(&labels, &list("place"))?,
                 "day" => {
                     return Err(refusal("`day` is no field").remedy("give the date as `period`"));
                 }
@@ -185,11 +186,13 @@ impl Places<'_> {
         Ok(Filter::new(key, codes.iter().copied()))
     }
 
-    fn far_end(&self, codes: &[&str]) -> Result<Filter> {
-        let Filter { key, labels } = self.subject(codes)?;
+    /// A pool is no place of the geography, and has the level of the `near_ends` that it lies around.
+    fn far_end(&self, codes: &[&str], near_ends: &[&str]) -> Result<Filter> {
+        let places: Vec<&str> = codes.iter().copied().filter(|code| !is_pool(code)).collect();
+        let key = self.subject(if places.is_empty() { near_ends } else { &places })?.key;
         let key = far_end_of(key)
             .ok_or_else(|| refusal(format!("`{}` has no `to`", self.measure.name)))?;
-        Ok(Filter { key, labels })
+        Ok(Filter::new(key, codes.iter().copied()))
     }
 
     fn key(&self, name: &str) -> Result<Dimension> {

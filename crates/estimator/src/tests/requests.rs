@@ -20,6 +20,7 @@ fn a_place_gets_the_key_that_its_measure_has_for_its_level() {
         ("measure=visits&place=the mall", D::Zone),
         ("measure=residents&place=LU", D::Area),
         ("measure=trips&to=LU1", D::Destination),
+        ("measure=trips&to=others anywhere&place=E06000032", D::DestinationLad),
         ("measure=commuters&place=E06000032", D::NightHomeLad),
     ] {
         assert_eq!(parse(query).unwrap().filters[0].key, key, "{query}");
