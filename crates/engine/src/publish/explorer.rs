@@ -23,6 +23,7 @@ pub(super) fn explorer(releases: &[Restated], land: &Geography, names: &[PlaceNa
     let own = || releases.iter().filter(|restated| product_of(&restated.release).is_some());
     let mut figures: Vec<Figures> = own().flat_map(figures).collect();
     let left_out = keep_busiest(&mut figures);
+    let figures: Vec<Figures> = figures.into_iter().flat_map(column_and_meaning).collect();
     let keys = figures.iter().flat_map(|it| &it.keys);
     let named: BTreeSet<(&str, &str)> = keys
         .flat_map(|key| key.labels.iter().filter_map(|it| Some((key.level?, it.as_str()))))
@@ -73,6 +74,23 @@ pub(super) fn explorer(releases: &[Restated], land: &Geography, names: &[PlaceNa
     Explorer { spots, towns, roads, roads_left_out, figures, missing, left_out }
 }
 
+/// Between a column and what it estimates: `rows means visitors`.
+const MEANS: &str = " means ";
+
+/// Programs find figures by the name of their column, so their meaning follows them as a metric without cells.
+fn column_and_meaning(figures: Figures) -> Vec<Figures> {
+    let Some((column, _)) = figures.measure.split_once(MEANS) else { return vec![figures] };
+    let keys = figures.keys.iter().map(|key| Key { labels: Vec::new(), ..*key }).collect();
+    let meaning = Figures {
+        table: figures.table.clone(),
+        measure: figures.measure.clone(),
+        is_derived: true,
+        keys,
+        cells: Vec::new(),
+    };
+    vec![Figures { measure: column.to_owned(), ..figures }, meaning]
+}
+
 /// Each measure and metric of each table that is by a place.
 fn figures(restated: &Restated) -> Vec<Figures> {
     let publication = &restated.release;
@@ -109,9 +127,9 @@ fn figures(restated: &Restated) -> Vec<Figures> {
             }
         };
         let name = |column: &str| match restated.meaning(table, column) {
-            Some(Meaning::Measure(measure)) => measure.name.to_owned(),
-            Some(Meaning::Seen) => format!("{column}_seen"),
-            _ => format!("{column}_estimated"),
+            Some(Meaning::Measure(measure)) => format!("{column}{MEANS}{}", measure.name),
+            Some(Meaning::Seen) => format!("{column}{MEANS}{column}_seen"),
+            _ => format!("{column}{MEANS}{column}_estimated"),
         };
         for (at, measure) in sheet.measures.iter().enumerate() {
             all.push(of_rows(&name(measure.name()), &|it| (*it.sums.get(at)?).map(Ratio::from)));

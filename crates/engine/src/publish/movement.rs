@@ -46,20 +46,25 @@ pub(super) fn tables(restated: &Restated, geography: &Geography) -> Vec<Movement
                 name.unwrap_or_else(|| row.labels[at].replace('_', " "))
             };
             let count = counts.and_then(|at| *row.sums.get(at)?);
-            Some(MovementCell {
-                labels: keys.iter().map(label).collect(),
-                people,
-                count,
-                range: [None; 2],
-            })
+            let range = if counts.is_none() && is_seen("people") {
+                sheet.range(row, None)
+            } else {
+                let last = if counts.is_some() { count } else { Some(people) };
+                [
+                    last.map(|figure| figure.lo),
+                    last.map(|figure| figure.hi).filter(|high| *high < i64::MAX),
+                ]
+            };
+            Some(MovementCell { labels: keys.iter().map(label).collect(), people, count, range })
         };
         Movement {
-            title: format!("{}: {}", words(product.name), rows[0].level.replace('_', " ")),
-            keys: keys
-                .iter()
-                .map(|it| heading(it.1))
-                .chain(is_seen("people").then(|| "People seen".to_owned()))
-                .collect(),
+            title: format!(
+                "{}: {}{}",
+                words(product.name),
+                rows[0].level.replace('_', " "),
+                if is_seen("people") { Movement::AS_SEEN } else { "" }
+            ),
+            keys: keys.iter().map(|it| heading(it.1)).collect(),
             counted: counts.map(|at| heading_of_measure(product, sheet.measures[at])),
             quality: publication.manifest.quality_line(),
             cells: rows.iter().filter_map(cell).collect(),

@@ -15,7 +15,7 @@ const LISTED: usize = 15;
 pub struct Movement {
     /// The product and the table.
     pub title: String,
-    /// The headings of its keys. One more than a cell has labels is that of its people, who are then no estimate.
+    /// The headings of its keys.
     pub keys: Vec<String>,
     /// What it counts in addition to people, such as `Trips`, if anything.
     pub counted: Option<&'static str>,
@@ -25,6 +25,12 @@ pub struct Movement {
     pub measured: usize,
     /// What its release says of its own quality.
     pub quality: Option<String>,
+}
+
+impl Movement {
+    /// How the title of a table ends whose people are those who were seen, and no estimate.
+    #[doc(hidden)]
+    pub const AS_SEEN: &str = ", with the people seen";
 }
 
 /// A published cell.
@@ -80,7 +86,7 @@ pub struct Spot {
 pub struct Figures {
     /// The table.
     pub table: String,
-    /// The estimator's measure; else the column of `data.csv`, with `_estimated` or `_seen`; or the metric.
+    /// The column of `data.csv`, or the metric. After each column, a metric without cells says what it estimates: `rows means visitors`.
     pub measure: String,
     /// Whether it is a metric.
     pub is_derived: bool,
@@ -106,11 +112,15 @@ pub(super) fn largest(table: &Movement) -> Value {
     let mut cells: Vec<&MovementCell> = table.cells.iter().collect();
     cells.sort_by_key(|it| Reverse(it.people.value));
     cells.truncate(LISTED);
-    let keys = cells.first().map_or(0, |cell| cell.labels.len()).min(table.keys.len());
+    // The interval of an estimate is its range already.
+    let has_wider_range = |cell: &&MovementCell| {
+        cell.range[0].is_some_and(|low| low != cell.count.unwrap_or(cell.people).lo)
+    };
     context! {
         title => table.title.as_str(),
-        headings => Value::from(Serde(&table.keys[..keys])),
-        seen => table.keys.get(keys).map(String::as_str),
+        headings => Value::from(Serde(&table.keys)),
+        seen => table.title.ends_with(Movement::AS_SEEN).then_some("People seen"),
+        ranged => cells.iter().any(has_wider_range),
         counted => table.counted,
         quality => table.quality.as_deref(),
         published => table.cells.len(),

@@ -2,6 +2,11 @@
 // State, address and small parts. A picture is a table, from which the shared charts are drawn.
 
 const data = JSON.parse(document.getElementById("data").textContent) || {};
+// Each column's figures are followed by what they estimate, and the page goes by that.
+if (data.explorer?.figures) {
+  const meaningOf = figures => figures?.measure.split(" means ")[1];
+  data.explorer.figures = data.explorer.figures.flatMap((figures, order, all) => meaningOf(figures) ? [] : [{ ...figures, measure: meaningOf(all[order + 1]) ?? figures.measure }]);
+}
 const at = id => document.getElementById(id);
 const svgSpace = document.querySelector("svg").namespaceURI;
 const group = value => Math.round(value).toLocaleString("en-GB");

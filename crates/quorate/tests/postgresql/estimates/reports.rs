@@ -44,9 +44,12 @@ fn shown_on(page: &Value) -> Vec<Shown> {
         shown("reach", 100.0, of_sites("reach")),
         shown("audience", 1.0, indexes.collect()),
     ];
-    for figures in
-        items(&page["explorer"]["figures"]).filter(|figures| figures["is_derived"] == false)
+    let listed = || items(&page["explorer"]["figures"]);
+    for (figures, meaning) in
+        listed().zip(listed().skip(1)).filter(|(figures, _)| figures["is_derived"] == false)
     {
+        let (column, meaning) = (text(&figures["measure"]), text(&meaning["measure"]));
+        assert!(column == "people" || publication::Measure::named(&column).is_some(), "{column}");
         let cell = |cell: &Value| {
             let label = |(key, position): (&Value, &Value)| {
                 let name = text(&key["name"]);
@@ -58,7 +61,7 @@ fn shown_on(page: &Value) -> Vec<Shown> {
             (items(&figures["keys"]).zip(items(&cell[0])).map(label).collect(), cell[1].clone())
         };
         all.push(shown(
-            &text(&figures["measure"]),
+            meaning.strip_prefix(&format!("{column} means ")).unwrap(),
             1.0,
             items(&figures["cells"]).map(cell).collect(),
         ));
