@@ -42,9 +42,10 @@ def database(lives: Lives, days: range) -> duckdb.DuckDBPyConnection:
     stay["activity"] = first_that_holds([at_home, at_work], ["home", "work", "other"])
     commuter = {"person": people.index, "d": 0, "night_home": home, "night_home_lad": home_lad}
     commuter |= {"workplace": work, "workplace_lad": work_lad}
+    is_far = abs(people.work.values - people.home.values) >= 1000
     db = duckdb.connect(config={"threads": 1, "memory_limit": "1GB"})
     db.register("stay", pd.DataFrame(stay))
-    db.register("commuter", pd.DataFrame(commuter)[people.commutes.values])
+    db.register("commuter", pd.DataFrame(commuter)[people.commutes.values & is_far])
     kept = "person, present_in, present_lad, district, lad, segment"
     dwell = band("least(leaves, 1440 * d + 1440) - greatest(arrives, 1440 * d) + 2.5", diaries.DWELL)
     frequency = band("times", {"new": 1, "2-4 days": 2, "5 days or more": 5})

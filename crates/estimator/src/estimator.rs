@@ -9,6 +9,7 @@ mod lookup;
 mod neighbours;
 mod other_tables;
 mod ratios;
+mod silent_crowds;
 mod visitors;
 
 use std::cell::{Cell, OnceCell, RefCell};

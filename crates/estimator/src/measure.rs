@@ -219,11 +219,11 @@ measures! {
     => Counted Counted { readings: &[read("present_population", PEOPLE_COLUMN)], ..DIFFERENT };
 
     ACTIVE_PHONES "active_phones", Count, PLACES,
-    "Phones that use the network in a place during an hour of an average day; more people are there."
+    "Phones that use the network in a place during an hour or a part of an average day; more people are there."
     => Counted Counted { readings: &[read("presence", AVERAGE_DAY)], ..DAILY };
 
     ACTIVE_ON_ANY_DAY "active_on_any_day", People, PLACES,
-    "Different phones that used the network in a place during an hour on at least one day."
+    "Different phones that used the network in a place during an hour or a part of the day, on at least one day."
     => Counted Counted { readings: &[read("presence", PEOPLE_COLUMN)], ..DIFFERENT };
 
     PEOPLE "people", People, PLACES,
@@ -337,7 +337,7 @@ measures! {
     => Quotient Quotient { of: &TRIPS, over: &RESIDENTS, over_all_sites: false, is_daily: true };
 
     COMMUTERS "commuters", People, &[D::NightHome, D::NightHomeLad],
-    "People who live in one place, and work or study in another or elsewhere in the same."
+    "People who live in one place, and work or study in another or elsewhere in the same, 1 km or more from home."
     => Counted Counted {
         readings: &[read("commuting", ROWS), read("commuting", PEOPLE_COLUMN)],
         parts: &[D::NightHome, D::NightHomeLad, D::Workplace, D::WorkplaceLad],

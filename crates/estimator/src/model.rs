@@ -115,9 +115,17 @@ pub(crate) struct Chosen {
     pub spill: f64,
     pub unseen_spill: f64,
     pub ordinary_day: f64,
+    pub ordinary_instant: f64,
+    pub short_crowd: f64,
+    pub long_crowd: f64,
+    pub crowd_lost: f64,
+    pub crowd_by_length: f64,
+    pub crowd_by_footfall: f64,
     pub kind_of_day: f64,
     pub growth_with_days: f64,
+    pub sparse_date: f64,
     pub clipping: f64,
+    pub misplaced: f64,
     pub tilt: f64,
     pub tilt_at_most: f64,
 }
@@ -231,6 +239,10 @@ impl Model {
             + when(
                 traits.kind == Kind::DailyVisitors && !traits.is_timed && !traits.is_banded,
                 footfall,
+            )
+            + when(
+                traits.kind == Kind::DailyVisitors && traits.is_dated,
+                self.chosen.sparse_date * (unseen / (1.0 - unseen) - 1.0).max(0.0),
             )
     }
 

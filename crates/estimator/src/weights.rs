@@ -1,6 +1,7 @@
 //! Weights to the census: how many adults of the population a published cell represents.
 //!
-//! (1) A release of residents and a census give customers and adults by sector, gender and age band (`homes`).
+//! (1) A release of residents and a census give customers and adults by sector, gender and age band (`homes`), and
+//! the kinds of customer say how many of them a table counts (`counted`).
 //! (2) A cell's weight is adults over customers among the homes that its people come from: those that it names, else
 //! those around its places (`ways`). (3) Where finer tables publish a cell's people by home, gender or age band, that mix
 //! replaces the assumed one. (4) Each measure of the cell is multiplied by the weight.
@@ -9,6 +10,7 @@
 
 mod cell;
 mod consent;
+mod counted;
 mod homes;
 mod inputs;
 mod mixes;
@@ -25,6 +27,7 @@ use publication::{
 
 use self::cell::{Cell, Role};
 use self::consent::Consent;
+use self::counted::{Counted, Kinds};
 pub use self::homes::sectors_by_label;
 use self::homes::{Homes, Mass, Place};
 pub use self::inputs::{Census, CensusZone, Scope};
@@ -40,14 +43,20 @@ const MIX_ERROR: f64 = 0.25;
 /// Where levels cut across each other, the customers of sectors meet a published place only to within this share.
 const FIT_ERROR: f64 = 0.1;
 
+/// A SIM without an event on so many days is not in use.
+const DAYS_TO_TELL_DORMANT: usize = 5;
+
 /// What `weighted_by` calls the homes around a place.
 const AROUND: &str = "homes_around";
 
 /// Weighs the cells of releases and answers.
 pub struct Weigher {
     homes: Homes,
-    /// The share of customers whose home is known, and who are thus among the residents.
+    /// The share of customers whose home is known.
     housed: f64,
+    kinds: Kinds,
+    /// From how many days the residents told night homes and dormant SIMs.
+    days_seen: Option<usize>,
     consent: Consent,
     record: WeightsRecord,
 }
@@ -60,6 +69,8 @@ struct Weight {
     noise: f64,
     /// The coefficient of variation of the weights of its homes.
     spread: f64,
+    /// The share by which it may be off for want of local figures.
+    guess_error: f64,
 }
 
 /// The published rows of one table by their positions, each with its weight if it has one.
@@ -77,9 +88,14 @@ impl Weigher {
         // Where only some areas are covered, most customers outside the tables have a home elsewhere.
         let outside = manifest.quality.iter().find_map(|it| it.outside);
         let outside = outside.filter(|_| codes.coverage().is_empty() && !census.is_regional);
+        let homes = Homes::of(codes, residents, census);
+        let kinds = Kinds::of(codes, manifest, &homes);
         Self {
-            homes: Homes::of(codes, residents, census),
-            housed: outside.map_or(1.0, |it| (1.0 - it.value).clamp(0.0, 1.0)),
+            homes,
+            housed: outside
+                .map_or(1.0, |it| ((1.0 - it.value) / (1.0 - kinds.without_age)).clamp(0.0, 1.0)),
+            kinds,
+            days_seen: manifest.days_of_night_homes(),
             consent: Consent::of(manifest),
             record: WeightsRecord {
                 residents_release: manifest.id.clone(),
@@ -98,7 +114,58 @@ impl Weigher {
     /// The population figures of a sheet.
     #[must_use]
     pub fn weigh(&self, scope: &Scope<'_>, sheet: &Sheet) -> Weighted {
+        let tables = sheet.rows.chunk_by(|one, other| one.level == other.level);
+        let counted: BTreeMap<&str, Counted> = tables
+            .map(|rows| (rows[0].level.as_str(), self.counted(scope, sheet, &rows[0])))
+            .collect();
+        let mut rows = BTreeMap::new();
+        for people in counted.values().collect::<BTreeSet<_>>() {
+            let homes = self.kinds.homes_of(*people, &self.homes);
+            let mut weighted = self.weigh_by(homes.as_ref().unwrap_or(&self.homes), scope, sheet);
+            weighted.retain(|row, _| counted[sheet.rows[*row].level.as_str()] == *people);
+            rows.append(&mut weighted);
+        }
+        Weighted { measures: sheet.measures.clone(), rows }
+    }
+
+    /// Whom the table of a row counts.
+    fn counted(&self, scope: &Scope<'_>, sheet: &Sheet, row: &Row) -> Counted {
+        if scope.properties.is_base_of_weights {
+            return Counted { dormant: true, without_address: true, without_age: false };
+        }
+        // A release leaves people who lack an attribute out of all its tables.
+        let mut keys = if scope.is_question {
+            told(sheet, row).into_iter().map(|(_, key)| key).collect()
+        } else {
+            sheet.keys.clone()
+        };
+        keys.extend(scope.filters.iter().map(|filter| filter.dimension));
+        // In a few days, many phones that are in use make no event. Their owners browse all the same.
+        let is_dormancy_known =
+            !scope.view.is_of_web() || self.days_seen >= Some(DAYS_TO_TELL_DORMANT);
+        Counted {
+            dormant: scope.view == View::Subscriber || !is_dormancy_known,
+            without_address: has_night_homes(sheet) || !keys.iter().any(|key| key.is_home()),
+            without_age: !keys.contains(&Dimension::AgeBand),
+        }
+    }
+
+    /// The weighted rows of a sheet by their positions, if all its tables count the customers of `homes`.
+    fn weigh_by(
+        &self,
+        homes: &Homes,
+        scope: &Scope<'_>,
+        sheet: &Sheet,
+    ) -> BTreeMap<usize, WeightedRow> {
+        // Whoever is seen, and has neither an address nor a night home, lives outside and is no part of the census.
+        let housed = if self.days_seen.is_some() && scope.view != View::Subscriber {
+            1.0
+        } else {
+            self.housed
+        };
         let mut work = Work {
+            homes,
+            housed,
             scope,
             sheet,
             weigher: self,
@@ -129,7 +196,8 @@ impl Weigher {
             );
             let own = table.by.iter().map(|it| it.1);
             let own = own.chain(scope.filters.iter().map(|it| it.dimension));
-            let is_housed = is_framed || own.clone().any(Dimension::is_home);
+            let is_housed =
+                (is_framed || own.clone().any(Dimension::is_home)) && !has_night_homes(sheet);
             let by =
                 words.of(&named(own.chain(mixes.iter().flat_map(|mix| mix.added.iter().copied()))));
             for (at, row, weight) in &table.rows {
@@ -138,8 +206,13 @@ impl Weigher {
                 let mixes = mixes.iter().filter(|_| !scope.properties.is_base_of_weights);
                 let tilt: f64 = mixes.map(|mix| mix.factor(row)).product();
                 let most = f64::from(W_MAX);
-                let value = weight.value * tilt * if is_housed { 1.0 } else { self.housed };
-                let own = [value.clamp(1.0 / most, most), weight.noise, error * weight.spread];
+                let value = weight.value * tilt * if is_housed { 1.0 } else { housed };
+                let guess_error = if scope.inherits_mixes { weight.guess_error } else { 0.0 };
+                let own = [
+                    value.clamp(1.0 / most, most),
+                    weight.noise,
+                    (error * weight.spread).hypot(guess_error),
+                ];
                 let mut weighted = WeightedRow::of((sheet, row), own, by.clone(), scope.floor);
                 if let Some(adults) = work.adults_at_home(row, is_framed) {
                     weighted.limit_range(adults);
@@ -147,8 +220,12 @@ impl Weigher {
                 rows.insert(*at, weighted);
             }
         }
-        Weighted { measures: sheet.measures.clone(), rows }
+        rows
     }
+}
+
+fn has_night_homes(sheet: &Sheet) -> bool {
+    sheet.allowance.is_some_and(publication::Allowance::has_night_homes)
 }
 
 /// The dimensions of a row's table with their positions, without the one that a remainder sums over.
@@ -188,6 +265,8 @@ struct Work<'scope> {
     scope: &'scope Scope<'scope>,
     sheet: &'scope Sheet,
     weigher: &'scope Weigher,
+    homes: &'scope Homes,
+    housed: f64,
     places: Places<'scope>,
     ways: Option<Ways>,
     /// The people who travel in the morning, by the numbers of origin and destination.
@@ -198,7 +277,7 @@ impl<'scope> Work<'scope> {
     /// The number of a place; of all places for `None`.
     fn place(&mut self, key: Option<(Dimension, Vec<&'scope str>)>) -> usize {
         let Places { sectors, numbers, by_sectors, all } = &mut self.places;
-        let (codes, homes) = (self.scope.codes, &self.weigher.homes);
+        let (codes, homes) = (self.scope.codes, self.homes);
         *numbers.entry(key).or_insert_with_key(|key| {
             let place = match key {
                 None => homes.place(0..homes.all.len()),
@@ -259,6 +338,7 @@ impl<'scope> Work<'scope> {
                     value: group * customers / people.value,
                     noise,
                     spread: own.spread(),
+                    guess_error: 0.0,
                 });
             }
         }
@@ -277,8 +357,12 @@ impl<'scope> Work<'scope> {
             _ => own,
         };
         let mass = if mass.customers > 0.0 { mass } else { own };
-        let weight =
-            Weight { value: mass.weight() * group / own.weight(), noise, spread: mass.spread() };
+        let weight = Weight {
+            value: mass.weight() * group / own.weight(),
+            noise,
+            spread: mass.spread(),
+            guess_error: self.places.all[base].guess_error,
+        };
         if self.sheet.allowance.is_some_and(publication::Allowance::needs_consent) {
             return Some(self.weigher.consent.raise(weight, cell.only(Dimension::AgeBand)));
         }
@@ -314,7 +398,7 @@ impl<'scope> Work<'scope> {
         let place = &self.places.all[at];
         let residents = home.map_or(place.mass, |home| {
             let lives = |it: &usize| self.places.all[home].sectors.binary_search(it).is_ok();
-            self.weigher.homes.place(place.sectors.iter().copied().filter(lives)).mass
+            self.homes.place(place.sectors.iter().copied().filter(lives)).mass
         });
         let start = home.map_or(Start::Anywhere, Start::In);
         match cell.are_residents() {
@@ -331,14 +415,14 @@ impl<'scope> Work<'scope> {
         let average = average.and_then(|it| *row.sums.get(it)?).map(|it| (it, staying));
         let counted = average.or(row.people.map(|it| (it, residents)));
         let most = counted.map_or(1.0, |(people, residents)| {
-            residents.customers / (Ratio::from(people).value * self.weigher.housed).max(1.0)
+            residents.customers / (Ratio::from(people).value * self.housed).max(1.0)
         });
         let share = (staying.customers / (staying.customers + coming.customers)).min(most);
         staying.each() * share + coming.each() * (1.0 - share)
     }
 
     fn going(&mut self, start: Start, to: usize) -> Mass {
-        let ways = self.ways.get_or_insert_with(|| Ways::of(&self.weigher.homes));
+        let ways = self.ways.get_or_insert_with(|| Ways::of(self.homes));
         ways.going(&self.places.all, start, to)
     }
 }

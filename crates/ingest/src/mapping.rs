@@ -111,6 +111,8 @@ pub struct Mapping {
     pub people_from_rows: bool,
     /// Who attests that ids are people, although they behave like numbers of rows.
     pub ids_are_people: Option<String>,
+    /// Who attests that the customers without a year of birth are adults.
+    pub adults_only: Option<String>,
     /// The list that sites are looked up in, when it is not the built-in one.
     pub sites: Option<SitesFrom>,
     /// Which web records are visits.
@@ -189,6 +191,7 @@ struct Keys {
     csv: CsvOptions,
     people: Option<PeopleKeys>,
     ids_are_people: Option<String>,
+    adults_only: Option<String>,
     sites: Option<SitesFrom>,
     visits: Option<VisitRules>,
     bytes_if_present: Option<String>,
@@ -380,6 +383,7 @@ impl Mapping {
             csv: keys.csv,
             people_from_rows: keys.people.is_some(),
             ids_are_people: keys.ids_are_people,
+            adults_only: keys.adults_only,
             sites: keys.sites,
             visits: keys.visits.unwrap_or_default(),
             bytes_if_present: keys.bytes_if_present,
@@ -421,7 +425,9 @@ fn check(keys: &Keys) -> Result<()> {
     }
     let given = |name: &str| keys.columns.contains_key(name) || keys.constants.contains_key(name);
     let has_positions = keys.class == Class::Events && given("latitude") && given("longitude");
-    let is_replaced = |name: &str| name == "cell_id" && has_positions;
+    let is_replaced = |name: &str| {
+        name == "cell_id" && has_positions || name == "birth_year" && keys.adults_only.is_some()
+    };
     if let Some(missing) =
         known.iter().find(|it| it.mandatory && !given(it.name) && !is_replaced(it.name))
     {
@@ -527,6 +533,14 @@ fn check_digits_and_cut(keys: &Keys) -> Result<()> {
     {
         return Err(wrong("ids_are_people cannot be used".to_owned())
             .allowed("a statement of who attests it, with class \"events\" or \"web\""));
+    }
+    if keys
+        .adults_only
+        .as_ref()
+        .is_some_and(|attester| keys.class != Class::Customers || attester.trim().is_empty())
+    {
+        return Err(wrong("adults_only cannot be used".to_owned())
+            .allowed("a statement of who attests that customers without a year of birth are adults, with class \"customers\""));
     }
     if keys.keep_visitors && keys.home_mcc.is_none() {
         return Err(wrong("keep_visitors needs the country of each row".to_owned())

@@ -13,6 +13,7 @@ mod cell_index;
 mod coarse_totals;
 mod containment;
 mod copies;
+mod customer_kinds;
 mod declared;
 mod figures;
 mod guard;
@@ -347,4 +348,4 @@ fn no_randomness(cause: EntropyFailed) -> Error {
 }
 
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;

@@ -280,6 +280,12 @@ impl PrivatePlan {
         let family = self.marginals().find(|it| it.1.name == marginal.name);
         family
             .and_then(|it| it.0.bias_spent())
+            // The heaviest stays and trips are those of seldom seen phones, whose owners are spread like everybody else.
+            .map(
+                |bias| {
+                    if self.view.is_weighted() { (4.0 * bias).min(bias.max(0.02)) } else { bias }
+                },
+            )
             .map_or_else(
                 || ClippedSum::new(sum.rho, most),
                 |it| ClippedSum::tight(sum.rho, most, it),

@@ -66,7 +66,6 @@ pub use place::MarketShares;
 pub use pools::PoolBasis;
 pub use questions::{QuestionPolicy, questions};
 pub use safeguards::{Purpose, Safeguards};
-use vault::home_source::HomeSource;
 use vault::instance::Instance;
 use vault::{Snapshot, Vault, about_days};
 pub use within::Within;
@@ -320,13 +319,19 @@ impl Policy {
         let codes = own.zoned(codes.with_dayparts(&self.dayparts), &snapshot.zones)?;
         lists::check_known(product, &codes)?;
         let mut families = own.families_in(snapshot.period, &codes);
-        if own.product.view == View::Subscriber && snapshot.home_source() == HomeSource::NightsAlone
-        {
+        if own.product.view == View::Subscriber && snapshot.home_source().lacks_ages() {
             families = families.into_iter().map(by_homes_alone).collect();
         }
         lists::check_apart(product, &families, &codes)?;
         let families = families.iter().zip(&own.weighings);
-        let told_apart = families.filter(|it| tells_rows_apart(it.0, &codes));
+        let told_apart = families.filter(|(family, _)| tells_rows_apart(family, &codes));
+        // In a city of one area, a table by home area says nothing, and would leave all who live outside out of every table.
+        let is_of_one_city = own.product.view == View::Present
+            && own.families.len() > 1
+            && snapshot.geography.areas.len() == 1;
+        let told_apart = told_apart.filter(|(family, _)| {
+            !(is_of_one_city && family.marginals.iter().all(|table| table.by == [Dimension::Area]))
+        });
         let days = snapshot.days_of_each_kind(own.product.view);
         let (families, weighings): (Vec<Family>, Vec<_>) =
             told_apart.map(|it| (of_days(of_known_places(it.0, &codes), days), *it.1)).unzip();

@@ -22,6 +22,8 @@ pub mod unit;
 pub use accountant::{Accountant, Overspent};
 pub use bounding::{BoundingKey, keep};
 pub use clip::{CellWeight, ClipFamily, Clipped, ClippedCount, NormClass, RelativeWeight, Scale};
+#[doc(hidden)]
+pub use mechanism::NoisyGroups;
 pub use mechanism::{
     AmountBound, AmountClass, BinnedQuantile, CellsPerPerson, ClampedSum, ClippedSum,
     ClippedVector, Clipping, Histogram, HistogramBin, MechanismError, NoisyParts, NoisySum,

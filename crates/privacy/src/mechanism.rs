@@ -22,7 +22,7 @@ pub use clipped_sum::{AmountBound, AmountClass, ClippedSum, NoisySum, SumFigure}
 pub use clipped_vector::ClippedVector;
 pub use clipping::Clipping;
 pub use open_gate::{OpenGate, ShownBefore};
-pub use proportion::{NoisyParts, PartSums, Proportion, ShareLost};
+pub use proportion::{NoisyGroups, NoisyParts, PartSums, Proportion, ShareLost};
 pub use quorum::{MechanismError, Quorum, Shown};
 pub use rescaling::{RescaledCell, Rescaling};
 pub use weighted_quorum::{

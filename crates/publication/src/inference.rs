@@ -54,7 +54,8 @@ pub struct Density {
 impl Inference {
     /// The version of this program's method. Version 1 counted only what was seen without a gap of over two hours.
     /// Version 2 took the far masts of a resting phone for trips, and midnight for an arrival.
-    pub const METHOD: NonZeroU32 = NonZeroU32::MIN.saturating_add(2);
+    /// Version 3 took absence for silence, and weighted a trip whether or not a silence could hide its like.
+    pub const METHOD: NonZeroU32 = NonZeroU32::MIN.saturating_add(3);
 
     /// That of a new release of a view, with the calibration that it measured; none if the view has no stays.
     #[must_use]

@@ -13,6 +13,8 @@ pub mod baselines;
 pub mod combined;
 #[doc(hidden)]
 pub mod crowd;
+#[doc(hidden)]
+pub mod customers;
 pub mod dimension;
 mod estimate;
 mod folder;

@@ -280,7 +280,7 @@ pub struct SumRecord {
     /// The most that one person adds to one cell, and to all of them in squares, where that was measured.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub clipped_at: Option<u64>,
-    /// The share of all amounts that clipping takes at most; intervals hold it.
+    /// The share of all amounts whose loss by clipping the intervals allow for.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub bounding_loss: Option<f64>,
     /// Its ρ, in addition to that of the table.

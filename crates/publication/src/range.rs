@@ -59,6 +59,7 @@ pub struct Allowance {
     small_places: &'static [Dimension],
     /// Ranges are computed when figures are read, so stored ones keep the allowances that they were published with.
     is_of_method_2: bool,
+    pub(crate) has_night_homes: bool,
 }
 
 /// Whom the cells of a release count, beyond what their labels say.
@@ -98,6 +99,7 @@ impl Allowance {
             is_of_few_days: false,
             small_places: &[],
             is_of_method_2: false,
+            has_night_homes: false,
         }
     }
 
@@ -111,6 +113,13 @@ impl Allowance {
     #[must_use]
     pub const fn needs_consent(self) -> bool {
         self.web.needs_consent
+    }
+
+    /// Whether its tables by home have the customers without an address too, at their night homes.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn has_night_homes(self) -> bool {
+        self.has_night_homes
     }
 
     /// The range of a cell's people, or of one of its sums. A lower bound has no upper end.

@@ -172,8 +172,11 @@ impl Allowance {
     #[must_use]
     pub fn of_release(manifest: &Manifest) -> Option<Self> {
         let of_stays = Self::of_stays(manifest);
-        let Some(method) = WebMethod::of(manifest) else { return of_stays };
-        Some(Self::of_web(WebError::of(&method), of_stays))
+        let of_web =
+            WebMethod::of(manifest).map(|method| Self::of_web(WebError::of(&method), of_stays));
+        let mut allowance = of_web.or(of_stays)?;
+        allowance.has_night_homes = manifest.days_of_night_homes().is_some();
+        Some(allowance)
     }
 }
 
@@ -183,7 +186,10 @@ impl Manifest {
     #[must_use]
     pub fn code_lists(&self) -> BTreeMap<String, String> {
         let mut lists = self.codes_hash.clone();
-        lists.retain(|key, _| ![VERSION, DIGEST, RULE, LACKS, MARKINGS].contains(&key.as_str()));
+        lists.retain(|key, _| {
+            ![VERSION, DIGEST, RULE, LACKS, MARKINGS, crate::customers::NIGHTS]
+                .contains(&key.as_str())
+        });
         lists
     }
 

@@ -7,6 +7,8 @@ mod catalogue;
 #[cfg(feature = "cluster")]
 #[path = "command_line/cluster.rs"]
 mod cluster;
+#[path = "command_line/counted.rs"]
+mod counted;
 #[path = "command_line/first_trial.rs"]
 mod first_trial;
 #[path = "command_line/geography.rs"]

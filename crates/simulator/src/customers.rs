@@ -31,6 +31,18 @@ impl Role {
     }
 }
 
+/// What sets a customer apart from one who lives at a known address and uses the phone.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Tie {
+    Resident,
+    /// The record has no address.
+    Prepaid,
+    /// The SIM is listed, and nobody uses it.
+    Dormant,
+    /// Lives beyond the masts, and is seen only on a day in town. The home is where the way enters the land.
+    Outsider,
+}
+
 /// Where a customer objects.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Objection {
@@ -89,6 +101,9 @@ pub(crate) struct Customer {
     /// Works at night.
     pub night_shift: bool,
     pub hours: Hours,
+    pub tie: Tie,
+    /// The share of days on which the phone makes no event, however busy it is on the others.
+    pub silent_days: f32,
     /// How active compared with the mean.
     pub activity: f32,
     pub contract: Contract,
@@ -103,6 +118,28 @@ impl Customer {
             && self.objection == Objection::None
             && !matches!(self.contract, Contract::Ended(_));
         counted.then(|| self.birth_year.and_then(|born| AgeBand::from_birth_year(born, year)))?
+    }
+
+    /// Whether the SIM is that of somebody whom the census of the land has.
+    pub const fn lives_here(&self) -> bool {
+        matches!(self.tie, Tie::Resident | Tie::Prepaid)
+    }
+
+    /// The hours at which a night shift ends and begins on a day: 0 if none ends, and 24 if none begins.
+    pub fn night_shifts(&self, day: &Day) -> Option<[u8; 2]> {
+        // Three weeks on, the rota is the same, and there is a day before the first.
+        let rota = u32::from(day.position) + self.index + 21;
+        let (ends, begins, morning) = match self.hours {
+            Hours::Regular if self.night_shift => {
+                ((2..=6).contains(&day.weekday), day.weekday <= 5, 7)
+            }
+            Hours::Shifts => {
+                let is_night = |rota: u32| rota % 7 < 5 && rota / 7 % 3 == 2;
+                (is_night(rota - 1), is_night(rota), 6)
+            }
+            _ => return None,
+        };
+        (ends || begins).then_some([if ends { morning } else { 0 }, if begins { 21 } else { 24 }])
     }
 
     /// Whether this is a further SIM of the same person as `phone`.
@@ -123,18 +160,18 @@ pub(crate) enum Hours {
 }
 
 impl Hours {
-    /// Whether the middle of the day is spent at home, and the hours of both trips; `None` on a free day.
-    pub fn of_day(self, customer: u32, day: &Day, rng: &mut Rng) -> Option<(bool, u8, u8)> {
+    /// The hours of both trips; `None` on a free day, and in a week of nights.
+    pub fn of_day(self, customer: u32, day: &Day, rng: &mut Rng) -> Option<(u8, u8)> {
         let own = u32::from(day.position) + customer;
         match self {
             Self::Regular => None,
-            Self::Shifts => (own % 7 < 5).then_some(match own / 7 % 3 {
-                0 => (false, 5, 14),
-                1 => (false, 13, 22),
-                _ => (true, 6, 21),
-            }),
+            Self::Shifts => match own / 7 % 3 {
+                0 if own % 7 < 5 => Some((5, 14)),
+                1 if own % 7 < 5 => Some((13, 22)),
+                _ => None,
+            },
             Self::Student => {
-                (!day.weekend && rng.f64() < 0.7).then(|| (false, rng.u8(8..12), rng.u8(13..18)))
+                (!day.weekend && rng.f64() < 0.7).then(|| (rng.u8(8..12), rng.u8(13..18)))
             }
         }
     }

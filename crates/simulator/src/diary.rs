@@ -7,7 +7,7 @@ use std::ops::Range;
 
 use reference::{AgeBand, Gender, Geography, SiteList, VISIT_GAP_SECONDS};
 
-use crate::customers::{Customer, Market, Population};
+use crate::customers::{Customer, Market, Population, Tie};
 use crate::day::{Day, HOUR_MS};
 use crate::land::{Land, spot_of};
 use crate::life::{Event, Life};
@@ -24,6 +24,8 @@ pub(crate) struct Diary {
     pub gender: Gender,
     pub age_band: AgeBand,
     pub home: usize,
+    /// Whether the person lives beyond the land, and has stays only on days in town.
+    pub is_outsider: bool,
     /// None unless the person went to work or to study on one of the days.
     pub work: Option<usize>,
     /// The adults for whom this customer stands.
@@ -96,6 +98,7 @@ impl Diary {
             gender: phone.gender,
             age_band,
             home: spot_of(life.world.seed, phone.account, phone.home),
+            is_outsider: phone.tie == Tie::Outsider,
             work: None,
             adults: f64::from(thousandths) / 1_000.0,
             consents: phone.consent,
@@ -104,6 +107,9 @@ impl Diary {
             site_visits: Vec::new(),
             abroad: None,
         };
+        if phone.tie == Tie::Dormant {
+            return Some(Self { adults: 0.0, ..diary });
+        }
         for device in devices {
             let (habits, journey) = (life.habits(device), journey(life.world, device));
             for day in days.iter().filter(|day| device.contract.holds(day.position)) {
@@ -121,6 +127,7 @@ impl Diary {
                 diary.add_use(life, device, &habits, day, &plan);
             }
         }
+        diary.stays.retain(|stay| !diary.is_outsider || stay.spot != diary.home);
         diary.join_pages();
         Some(diary)
     }
@@ -128,7 +135,7 @@ impl Diary {
     fn add_stays(&mut self, world: &World, phone: &Customer, day: u16, plan: &Plan) {
         let spot = |place| spot_of(world.seed, phone.account, place);
         let (mut here, mut since) = (self.home, 0);
-        for trip in plan.trips(day).into_iter().flatten() {
+        for trip in plan.trips(day) {
             let departure = 60 * u32::from(trip.hour) + u32::from(trip.minute);
             self.stays.push(Stay { spot: spot(trip.from), day, minutes: since..departure });
             (here, since) = (spot(trip.to), departure + trip.way_ms.div_ceil(60_000));

@@ -29,6 +29,9 @@ const POSTCODES_PER_CELL: u32 = 45;
 /// 500 m: shorter than a district is wide.
 const STEP_M: f64 = 500.0;
 
+/// 7 km: a denser place that lies further away is another town.
+const TOWN_M: f64 = 7_000.0;
+
 /// A radio cell.
 #[derive(Clone, Debug)]
 pub(crate) struct Cell {
@@ -59,6 +62,8 @@ pub(crate) struct Land {
     /// The home that locates the shopping centre, and the one that locates the stadium.
     pub centre: u32,
     pub stadium: u32,
+    /// For each of `homes`: the middle of its town.
+    town_centres: Vec<u32>,
     /// For each cell: whether nobody is to be counted there.
     pub shut: Vec<bool>,
     /// For each cell, the district in which people are counted there; none at a shut one.
@@ -207,6 +212,7 @@ impl Land {
             cells,
             cells_of_home,
             spots: Vec::new(),
+            town_centres: Vec::new(),
             points,
             near,
             centre,
@@ -217,7 +223,46 @@ impl Land {
             sensitive,
             has_addresses: false,
         };
-        Ok(Self { spots: spots::of(&land, world, &atlas), ..land })
+        Ok(Self {
+            spots: spots::of(&land, world, &atlas),
+            town_centres: land.town_centres(),
+            ..land
+        })
+    }
+
+    /// Sectors are smallest where the shops and offices are. So a town's middle is reached by going on to the
+    /// nearby sector whose own neighbours are closest, until there is none closer.
+    fn town_centres(&self) -> Vec<u32> {
+        let homes = || (0..).take(self.homes.len());
+        let spacings: Vec<f64> = homes()
+            .map(|home| (0..4).map(|rank| self.distance_m(home, self.neighbour(home, rank))).sum())
+            .collect();
+        let spacing = |home: u32| spacings[usize::try_from(home).unwrap_or_default()];
+        let denser = |home: &u32| {
+            let nearby = self
+                .near_to(*home)
+                .iter()
+                .copied()
+                .filter(|other| self.distance_m(*home, *other) < TOWN_M);
+            nearby
+                .filter(|other| spacing(*other) < spacing(*home))
+                .min_by(|one, other| spacing(*one).total_cmp(&spacing(*other)))
+        };
+        homes()
+            .map(|home| std::iter::successors(Some(home), denser).last().unwrap_or(home))
+            .collect()
+    }
+
+    /// The middle of a home's town, or one of the two sectors next to it.
+    pub fn in_town_centre(&self, home: u32, rng: &mut fastrand::Rng) -> u32 {
+        let middle = self.town_centres[usize::try_from(home).unwrap_or_default()];
+        rng.u32(0..4).checked_sub(2).map_or(middle, |rank| self.neighbour(middle, rank))
+    }
+
+    /// The number of a home's district.
+    pub fn district_of(&self, home: u32) -> u16 {
+        let (sector, _) = self.homes[usize::try_from(home).unwrap_or_default()];
+        Geography::built_in().sectors[usize::from(sector)].district
     }
 }
 

@@ -5,7 +5,7 @@
 use reference::{AgeBand, SiteList};
 
 use crate::chance::{Purpose, stream, times};
-use crate::customers::Customer;
+use crate::customers::{Customer, Tie};
 use crate::day::{Day, HOUR_MS, share};
 use crate::land::{Land, Serving};
 use crate::phone::Phone;
@@ -86,11 +86,19 @@ impl Life<'_> {
     ) {
         let (index, number) = (u64::from(customer.index), u64::from(day.position));
         let mut rng = stream(self.world.seed, Purpose::Events, index, number);
+        if customer.tie == Tie::Dormant
+            || customer.silent_days > 0.0 && rng.f32() < customer.silent_days
+        {
+            return;
+        }
         let per_day = self.world.events_per_day * f64::from(customer.activity);
         let mut own = stream(self.world.seed, Purpose::Phone, index, 0);
         let phone = Phone::new(per_day, self.world.is_varied, &mut own);
         let stay = |hour| plan.stay(hour);
         for (at, cell, hour) in self.used((phone, customer.account), day, stay, &mut rng) {
+            if customer.tie == Tie::Outsider && !plan.is_out(hour, at % HOUR_MS) {
+                continue;
+            }
             let kind = match rng.u8(0..100) {
                 share @ 0..12 => share % 2,
                 share @ 12..24 => 2 + share % 2,
@@ -142,6 +150,9 @@ impl Life<'_> {
         plan: &Plan,
         mut seen: impl FnMut(Page),
     ) {
+        if !customer.lives_here() {
+            return;
+        }
         let (index, number) = (u64::from(customer.index), u64::from(day.position));
         let mut rng = stream(self.world.seed, Purpose::Web, index, number);
         let per_day = self.world.web_per_day * f64::from(customer.activity);

@@ -5,10 +5,11 @@
 //! In a varied world, people leave at any minute that lets them arrive within the hour, and phones are also used on the way, which is a straight line.
 
 use crate::chance::{Purpose, stream, whole};
-use crate::customers::{Customer, Hours, Role};
+use crate::customers::{Customer, Hours, Role, Tie};
 use crate::day::Day;
 use crate::land::Land;
 use crate::settings::World;
+use crate::variety::{hours_in_town, regular_hours};
 
 /// 40 m/s, 144 km/h: faster than people travel, slower than what a door takes for a jump.
 const METRES_PER_SECOND: f64 = 40.0;
@@ -91,7 +92,7 @@ impl Plan {
             way_ms: 0,
             minute: 0,
         };
-        if customer.role == Role::Tablet {
+        if customer.role == Role::Tablet || customer.tie == Tie::Dormant {
             return plan;
         }
         let (index, number) = (u64::from(customer.index), u64::from(day.position));
@@ -115,16 +116,35 @@ impl Plan {
             }
         }
         let works = !day.weekend && customer.work != home && rng.f64() < 0.93;
-        let is_free_to_go = plan.outing.0 == home && customer.work != home && near(customer.work);
+        let has_work = customer.work != home && near(customer.work);
+        let regular_hours =
+            regular_hours(world, customer).filter(|_| customer.hours == Hours::Regular);
+        // A regular commuter gives up a working day only for the match.
+        let is_free_to_go = has_work
+            && (plan.outing.0 == home || regular_hours.is_some() && plan.outing.0 != land.stadium);
         let own_hours = customer.hours.of_day(customer.index, day, &mut rng);
-        if let Some((at_night, leave, back)) = own_hours.filter(|_| is_free_to_go) {
-            (plan.at_night, plan.is_commute) = (at_night, true);
+        if let Some([back, leave]) =
+            customer.night_shifts(day).filter(|_| world.is_varied && has_work)
+        {
+            (plan.at_night, plan.is_commute) = (true, true);
+            plan.outing = (customer.work, back, leave);
+        } else if let Some((leave, back)) = own_hours.filter(|_| is_free_to_go) {
+            plan.is_commute = true;
             plan.outing = (customer.work, leave, back);
         } else if works && is_free_to_go && customer.hours == Hours::Regular {
             (plan.at_night, plan.is_commute) = (customer.night_shift, true);
-            let (leave, back) =
-                if plan.at_night { (7, 21) } else { (7 + rng.u8(0..3), 15 + rng.u8(0..4)) };
+            let (leave, back) = if plan.at_night {
+                (7, 21)
+            } else {
+                regular_hours.unwrap_or_else(|| (7 + rng.u8(0..3), 15 + rng.u8(0..4)))
+            };
             plan.outing = (customer.work, leave, back);
+        } else if world.is_varied
+            && plan.outing.0 == home
+            && let Some((leave, back)) = hours_in_town(day, &mut rng)
+        {
+            let centre = land.in_town_centre(home, &mut rng);
+            plan.outing = (if near(centre) { centre } else { home }, leave, back);
         }
         if plan.outing.0 != home {
             plan.way_ms = whole(way_s(plan.outing.0) * 1_000.0);
@@ -138,15 +158,24 @@ impl Plan {
         plan
     }
 
-    /// The trips of the day, if the customer goes anywhere.
-    pub fn trips(&self, day: u16) -> Option<[Trip; 2]> {
+    /// The trips of the day, if the customer goes anywhere. The first and the last day of a run of night shifts have one.
+    pub fn trips(&self, day: u16) -> impl Iterator<Item = Trip> + use<> {
         let (away, first, second) = self.outing;
         let (from, to) = if self.at_night { (away, self.home) } else { (self.home, away) };
         let Self { minute, way_ms, is_commute, .. } = *self;
-        (away != self.home).then_some([
+        [
             Trip { from, to, day, hour: first, minute, way_ms, is_commute },
             Trip { from: to, to: from, day, hour: second, minute, way_ms, is_commute },
-        ])
+        ]
+        .into_iter()
+        .filter(|trip| trip.from != trip.to && (1..24).contains(&trip.hour))
+    }
+
+    /// Whether the customer has arrived somewhere else than at home, after some milliseconds of a local hour.
+    pub fn is_out(&self, hour: u8, ms: u32) -> bool {
+        let stay = self.stay(hour);
+        ms >= stay.from_ms && stay.place != self.home
+            || ms < stay.leaves_ms && stay.before != self.home
     }
 
     /// Where the customer is in a local hour.
@@ -168,4 +197,5 @@ impl Plan {
 
 /// Days of the week from Monday, 1.
 const WEDNESDAY: i8 = 3;
-const SATURDAY: i8 = 6;
+pub(crate) const FRIDAY: i8 = 5;
+pub(crate) const SATURDAY: i8 = 6;

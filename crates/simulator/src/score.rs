@@ -109,6 +109,10 @@ fn count(
                 Some(Source::Consenting(facts)) => (facts, diary.consents),
                 _ => continue,
             };
+            // A product with any table by home leaves people without one out of all its tables.
+            if diary.is_outsider && tallies.iter().flatten().any(Tally::is_by_home) {
+                continue;
+            }
             let scene = Scene { town, choices, lists };
             let member = Member::customer(number, diary, scene.zones(diary.home), is_counted);
             for tally in tallies.iter_mut().flatten() {

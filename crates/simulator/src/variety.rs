@@ -1,5 +1,5 @@
 //! People who live less alike, in a world that asks for it: heavy and light users, shift workers, students,
-//! long commutes, journeys abroad, and visitors who come and go.
+//! long commutes, silent days, prepaid and dormant SIMs, outsiders, journeys abroad, and visitors who come and go.
 //!
 //! Everything here has its own streams, so other worlds are the same byte for byte. The shares are plausible, and not
 //! fitted to any survey.
@@ -9,8 +9,10 @@ use std::ops::Range;
 use fastrand::Rng;
 
 use crate::chance::{Purpose, stream};
-use crate::customers::{Customer, Hours, Role};
+use crate::customers::{Customer, Hours, Role, Tie};
+use crate::day::Day;
 use crate::land::Land;
+use crate::place::{FRIDAY, SATURDAY};
 use crate::settings::World;
 
 /// In the place of a cell's number: this bit and the code of a country.
@@ -27,6 +29,14 @@ const STUDENTS: f64 = 0.45;
 /// Of the others who travel to work, each.
 const SHIFTS: f64 = 0.15;
 const FAR_COMMUTES: f64 = 0.25;
+const CENTRAL_JOBS: f64 = 0.2;
+/// Of SIMs, each. Districts have from none to twice as many prepaid ones.
+const DORMANT: f64 = 0.04;
+const OUTSIDERS: f64 = 0.02;
+const PREPAID: f64 = 0.06;
+/// A fifth of phones are silent on two days of five.
+const OFTEN_SILENT: f64 = 0.2;
+const SILENT_DAYS: f32 = 0.4;
 /// Of people, in 45 days.
 const TRAVELLERS: f64 = 0.15;
 /// One sector in so many has a college.
@@ -53,7 +63,51 @@ pub(crate) fn vary(world: &World, land: &Land, customer: &mut Customer) {
             let homes = u32::try_from(land.homes.len()).unwrap_or(1);
             let best = (0..16).map(|_| rng.u32(0..homes)).min_by(|a, b| off(a).total_cmp(&off(b)));
             customer.work = best.unwrap_or(customer.work);
+        } else if rng.f64() < CENTRAL_JOBS {
+            customer.work = land.in_town_centre(customer.home, &mut rng);
         }
+    }
+    if rng.f64() < OFTEN_SILENT {
+        customer.silent_days = SILENT_DAYS;
+        customer.activity /= 1.0 - SILENT_DAYS;
+    }
+    let prepaid = 2.0
+        * PREPAID
+        * stream(world.seed, Purpose::Variety, land.district_of(customer.home).into(), 3).f64();
+    customer.tie = match rng.f64() {
+        share if share < DORMANT => Tie::Dormant,
+        share if share < DORMANT + OUTSIDERS => Tie::Outsider,
+        share if share < DORMANT + OUTSIDERS + prepaid => Tie::Prepaid,
+        _ => Tie::Resident,
+    };
+    if customer.tie == Tie::Outsider {
+        (customer.hours, customer.night_shift) = (Hours::Regular, false);
+        if customer.work != customer.home {
+            customer.work = land.in_town_centre(customer.home, &mut rng);
+        }
+    }
+}
+
+/// The hours at which a commuter leaves and returns on every working day; none for the third whose hours vary.
+pub(crate) fn regular_hours(world: &World, customer: &Customer) -> Option<(u8, u8)> {
+    let mut rng = stream(world.seed, Purpose::Variety, customer.index.into(), 4);
+    (world.is_varied && rng.u8(0..3) > 0).then(|| (rng.u8(7..10), rng.u8(15..19)))
+}
+
+/// The hours of a visit to the town centre on a day, if a customer makes one: to shop, or for a night out.
+pub(crate) fn hours_in_town(day: &Day, rng: &mut Rng) -> Option<(u8, u8)> {
+    let (by_day, at_night) = match day.weekday {
+        FRIDAY => (0.06, 0.12),
+        SATURDAY => (0.16, 0.1),
+        _ => (0.06, 0.02),
+    };
+    match rng.f64() {
+        share if share < by_day => {
+            let leaves = rng.u8(9..15);
+            Some((leaves, leaves + rng.u8(2..5)))
+        }
+        share if share < by_day + at_night => Some((rng.u8(19..22), 23)),
+        _ => None,
     }
 }
 
@@ -64,7 +118,7 @@ fn normal(rng: &mut Rng) -> f32 {
 
 /// The country to which a customer takes a phone, and on which of the world's days: 2 to 14, some of them outside it.
 pub(crate) fn journey(world: &World, customer: &Customer) -> Option<(u32, Range<u16>)> {
-    if !world.is_varied || customer.role != Role::Phone {
+    if !world.is_varied || customer.role != Role::Phone || !customer.lives_here() {
         return None;
     }
     let mut rng = stream(world.seed, Purpose::Variety, customer.index.into(), 1);

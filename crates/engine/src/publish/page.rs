@@ -336,7 +336,10 @@ fn web(tables: Tables<'_>, sites: &SiteList, geography: &Geography) -> Web {
             it.people.is_some() || it.groups.iter().any(|it| it.composition.is_some())
         });
     }
-    Web { base, category_base: None, left_out: listed - rows.len(), rows }
+    // The estimator takes every reach as a share of the same people.
+    let category_base =
+        base.filter(|_| rows.iter().any(|row| matches!(row.kind, WebKind::Category)));
+    Web { base, category_base, left_out: listed - rows.len(), rows }
 }
 
 fn web_rows(
@@ -397,7 +400,9 @@ fn costs(manifest: &Manifest) -> Vec<MarginalCost> {
 fn quality(manifest: &Manifest, geography: &Geography) -> impl Iterator<Item = QualityFigures> {
     let ratio = |it: Option<Share>| it.map(|Share { value, lo, hi }| Ratio { value, lo, hi });
     let consent = publication::QualityRecord::rows_of_consent(None);
-    let families = manifest.quality.iter().filter(move |it| !it.rows.starts_with(&consent));
+    let families = manifest.quality.iter().filter(move |it| {
+        !it.rows.starts_with(&consent) && !it.rows.starts_with(publication::customers::PREFIX)
+    });
     families.map(move |it| QualityFigures {
         product: manifest.product.clone(),
         rows: it.rows.clone(),

@@ -142,6 +142,7 @@ impl<'codes> World<'codes> {
             lists_hidden: true,
             web: None,
             markings: 0,
+            days_of_night_homes: None,
             calibrated: super::calibration::Calibrated::Before(None),
             synthetic: false,
             records: String::new(),

@@ -78,6 +78,8 @@ pub(super) struct Executor<'executor> {
     pub web: Option<publication::WebMethod>,
     /// How often the sensitive places or sites were changed.
     pub markings: u32,
+    /// From how many days a product took the homes of customers without an address.
+    pub days_of_night_homes: Option<usize>,
     /// Whether the people were simulated.
     pub synthetic: bool,
     /// The version of the customer records.
@@ -234,7 +236,8 @@ impl Executor<'_> {
     }
 
     /// The version of the corrections for what a plan publishes. An answer that is extended or topped up keeps its
-    /// own, so that its people keep their weighted figure. Among releases, only those of stays have corrected counts.
+    /// own, so that its people keep their weighted figure. Among releases, only those of stays have corrected counts,
+    /// and that of the residents says how the weights that rest on it are made.
     fn corrections_of(&self, plan: &PrivatePlan) -> Result<Option<u32>> {
         if let Some(earlier) = &plan.extends {
             return Ok(corrections::version_of(&earlier.manifest));
@@ -244,13 +247,15 @@ impl Executor<'_> {
             let earlier = Manifest::read(&|path| self.disk.read(path), &folder, None)?;
             return Ok(corrections::version_of(&earlier));
         }
-        Ok((plan.is_question() || plan.view.is_of_stays()).then_some(corrections::VERSION))
+        Ok((plan.is_question() || plan.view.is_of_stays() || plan.properties().is_base_of_weights)
+            .then_some(corrections::VERSION))
     }
 
     /// Notes in `codes_hash` what decides the figures besides the code lists.
     fn record_methods(&self, corrected_by: Option<u32>, manifest: &mut Manifest) {
         self.web.as_ref().inspect(|method| method.record_in(manifest));
         manifest.record_markings(self.markings);
+        self.days_of_night_homes.inspect(|days| manifest.record_night_homes(*days));
         corrections::record(corrected_by, manifest);
     }
 

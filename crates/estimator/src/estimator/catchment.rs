@@ -1,8 +1,10 @@
 //! Where the visitors of a place live, as shares of them all.
 //!
-//! The homes that send most visitors are near, and their brief visits are missed most often. So a home weighs a power of
-//! its visitors for each district. If half of all visitors are not seen, that power is 0.125, and a home with 1,600
-//! weighs 16^0.125 = 1.4 times as much as one with 100.
+//! Brief visits from nearby are missed most often. So a home weighs a power of its nearness. If half of all visitors are
+//! not seen, a home 2 km away weighs 5^0.25 = 1.5 times as much as one at 10 km. Visitors of the districts next door are
+//! taken out (`next_door`).
+
+mod next_door;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -12,6 +14,7 @@ use publication::Manifest;
 use publication::dimension::Dimension;
 use publication::pools::Pools;
 
+use self::next_door::NextDoor;
 use super::ratios::{Rest, unguarded_percentages};
 use super::{Estimator, Layout};
 use crate::estimate::{Estimate, State, Support};
@@ -53,6 +56,7 @@ pub(super) struct Homes<'model> {
     pools: Option<Arc<Pools>>,
     positions: BTreeMap<String, usize>,
     sees_all_places: bool,
+    next_door: Option<NextDoor<'model>>,
     chosen: &'model Chosen,
 }
 
@@ -170,10 +174,10 @@ fn members(pools: &Pools, place: usize) -> PoolMembers {
     pools.members(place).into_iter().map(owned).collect()
 }
 
-impl<'published> Homes<'published> {
+impl<'model> Homes<'model> {
     /// `of_places` asks for the places that will be wanted, by place.
-    pub fn read(
-        estimator: &Estimator<'published>,
+    pub fn read<'published>(
+        estimator: &'model Estimator<'published>,
         layout: &Layout<'published>,
         of_places: &Request,
     ) -> Result<Self> {
@@ -200,6 +204,7 @@ impl<'published> Homes<'published> {
             pools,
             positions,
             sees_all_places: estimator.published.sees_all_places(),
+            next_door: NextDoor::read(estimator, layout, of_places)?,
             chosen: &estimator.model.chosen,
         })
     }
@@ -247,31 +252,62 @@ impl<'published> Homes<'published> {
         let density = |home: &Estimate| {
             home.support.number / float(pools.get(&home.labels[0]).map_or(1, Vec::len).max(1))
         };
-        homes.sort_by(|first, second| density(second).total_cmp(&density(first)));
-        // Hidden homes keep their people, and are taken for half as dense as any that is published.
-        let hidden_density = density(homes.last()?) / 2.0;
+        // Visitors thin out with the square of the distance, so their density stands in where no distance is known.
+        let distance_m = |home: &Estimate| {
+            self.next_door
+                .as_ref()?
+                .distance_m(place, pools.get(&home.labels[0]).unwrap_or(&home.labels))
+        };
+        let by_distance: Option<Vec<f64>> =
+            homes.iter().map(|home| Some(distance_m(home)?.powi(-2))).collect();
+        let nearness = by_distance.unwrap_or_else(|| homes.iter().map(density).collect());
+        // Hidden homes keep their people, and are taken for half as near as any that is published.
+        let of_hidden = nearness.iter().copied().reduce(f64::min)? / 2.0;
         if residents.is_some() {
-            let (seen, estimated) = homes.iter().fold((0.0, 0.0), |(seen, estimated), home| {
-                (seen + home.support.number, estimated + home.value().unwrap_or_default())
-            });
-            let power = self.chosen.tilt * (1.0 - seen / estimated).max(0.0);
-            let power = Quantity::exact(power).with_error(
-                Source::named("tilt"),
-                power,
-                (self.chosen.tilt_at_most - 1.0) * power,
-            );
-            for home in &mut homes {
-                let relative = density(home) / hidden_density;
-                home.quantity = home.published().map(|people| {
-                    people.combine(&power, |people, power| people * relative.powf(power))
-                });
-            }
+            self.correct(place, &mut homes, nearness.iter().map(|nearness| nearness / of_hidden));
         }
+        let for_each_place = |home: &Estimate| {
+            home.value().unwrap_or_default() * density(home) / home.support.number
+        };
+        homes.sort_by(|first, second| for_each_place(second).total_cmp(&for_each_place(first)));
         Some(HomeShares {
             homes: unguarded_percentages(homes, &rest),
             pools,
             has_residents: residents.is_none(),
         })
+    }
+
+    /// Raises the visitors of near homes, and lowers those who were probably next door.
+    fn correct(&self, place: &str, homes: &mut [Estimate], nearness: impl Iterator<Item = f64>) {
+        let (seen, estimated) = homes.iter().fold((0.0, 0.0), |(seen, estimated), home| {
+            (seen + home.support.number, estimated + home.value().unwrap_or_default())
+        });
+        let power = self.chosen.tilt * (1.0 - seen / estimated).max(0.0);
+        let power = Quantity::exact(power).with_error(
+            Source::named("tilt"),
+            power,
+            (self.chosen.tilt_at_most - 1.0) * power,
+        );
+        let next_door =
+            self.next_door.as_ref().map(|next_door| next_door.ratios(place)).unwrap_or_default();
+        for (home, nearness) in homes.iter_mut().zip(nearness) {
+            let misplaced =
+                self.chosen.misplaced * next_door.get(home.labels[0].as_str()).unwrap_or(&0.0);
+            let misplaced =
+                misplaced.min(0.5).min(1.0 - home.support.floor / home.support.customers).max(0.0);
+            // Where a border runs through a high street, three times as many are misplaced; along a river, none.
+            let source = Source::named("misplaced").of(place).of(&home.labels[0]);
+            let kept = Quantity::exact(1.0 - misplaced).with_error(
+                source,
+                (2.0 * misplaced).min(0.9 - misplaced),
+                misplaced,
+            );
+            home.quantity = home.published().map(|people| {
+                people
+                    .combine(&power, |people, power| people * nearness.powf(power))
+                    .combine(&kept, |people, kept| people * kept)
+            });
+        }
     }
 }
 

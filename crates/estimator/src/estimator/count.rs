@@ -154,6 +154,7 @@ impl<'published> Estimator<'published> {
         };
         let mut estimates: Vec<Estimate> = cells.into_iter().map(estimate).collect();
         self.take_out_crowds_next_door(layout, column, &mut estimates)?;
+        self.add_silent_crowds(layout, &mut estimates)?;
         Ok(estimates)
     }
 

@@ -20,7 +20,7 @@ use super::{Estimator, Layout};
 use crate::estimate::Estimate;
 use crate::float;
 use crate::model::Chosen;
-use crate::published::Basis;
+use crate::published::{Basis, Cell};
 use crate::quantity::{Quantity, Source};
 
 /// With fewer other dates of its kind, a date has no usual figure.
@@ -32,10 +32,16 @@ const SPILT_MIN: f64 = 0.03;
 /// The customers who were counted in a district on a date.
 #[derive(Clone, Copy)]
 pub(super) struct Turnout {
-    people: f64,
+    pub people: f64,
     /// Half of their interval.
-    noise: f64,
-    usual: f64,
+    pub noise: f64,
+    pub usual: f64,
+}
+
+impl Turnout {
+    pub fn excess(&self) -> f64 {
+        self.people - self.usual
+    }
 }
 
 /// The turnouts of one column that were read so far, by district and date.
@@ -105,34 +111,22 @@ impl Estimator<'_> {
     }
 
     /// Those of customers, since a weight changes with the people of its cell.
-    fn read_turnouts(
+    pub(super) fn read_turnouts(
         &self,
         layout: &Layout<'_>,
         column: &str,
         districts: &[&str],
     ) -> Result<Turnouts> {
-        if districts.is_empty() {
-            return Ok(Turnouts::new());
-        }
         let mut seen: BTreeMap<&str, Vec<(Date, Ratio)>> =
             districts.iter().map(|code| (*code, Vec::new())).collect();
-        let tables = self.open(layout.release, Basis::Customers)?;
-        if let Some(table) = tables.iter().find(|table| table.name() == layout.table.name()) {
-            // Finding each row in a long list costs more than reading them all.
-            let only = [(Dimension::PresentIn, districts)];
-            for cell in table.cells(column, if districts.len() < 100 { &only } else { &[] })? {
-                // A date on which masts were out says nothing about the usual people.
-                if let Some(dates) = seen
-                    .get_mut(cell.labels[0].as_str())
-                    .filter(|_| cell.outage.is_none_or(|lost| lost < 0.1))
-                {
-                    dates.extend(
-                        cell.labels[1]
-                            .parse()
-                            .ok()
-                            .zip(cell.measured.map(|measured| measured.interval)),
-                    );
-                }
+        for cell in self.whole_cells(layout, column, districts)? {
+            if let Some(dates) = seen.get_mut(cell.labels[0].as_str()) {
+                dates.extend(
+                    cell.labels[1]
+                        .parse()
+                        .ok()
+                        .zip(cell.measured.map(|measured| measured.interval)),
+                );
             }
         }
         Ok(seen
@@ -141,7 +135,31 @@ impl Estimator<'_> {
             .collect())
     }
 
-    fn turnouts_of(&self, mut dates: Vec<(Date, Ratio)>) -> BTreeMap<Date, Turnout> {
+    /// The cells of customers in some places, and perhaps in others. A date on which masts were out says nothing about the
+    /// usual people, and is left out.
+    pub(super) fn whole_cells(
+        &self,
+        layout: &Layout<'_>,
+        column: &str,
+        places: &[&str],
+    ) -> Result<Vec<Cell>> {
+        let tables = self.open(layout.release, Basis::Customers)?;
+        let table = tables.iter().find(|table| table.name() == layout.table.name());
+        let Some(table) = table.filter(|_| !places.is_empty()) else { return Ok(Vec::new()) };
+        // Finding each row in a long list costs more than reading them all.
+        let key = layout
+            .keys()
+            .iter()
+            .copied()
+            .find(|key| !key.is_home())
+            .unwrap_or(Dimension::PresentIn);
+        let only = [(key, places)];
+        let mut cells = table.cells(column, if places.len() < 100 { &only } else { &[] })?;
+        cells.retain(|cell| cell.outage.is_none_or(|lost| lost < 0.1));
+        Ok(cells)
+    }
+
+    pub(super) fn turnouts_of(&self, mut dates: Vec<(Date, Ratio)>) -> BTreeMap<Date, Turnout> {
         dates.sort_by(|(_, first), (_, second)| first.value.total_cmp(&second.value));
         let mut kinds = BTreeMap::<[bool; 2], Vec<(Date, Ratio)>>::new();
         for (date, people) in dates {

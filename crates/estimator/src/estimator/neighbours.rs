@@ -52,6 +52,12 @@ impl DistrictMap {
         Self { districts, positions }
     }
 
+    /// Between the middles of two districts.
+    pub fn distance_m(&self, one: &str, other: &str) -> Option<f64> {
+        let middle = |code: &str| Some(self.districts[*self.positions.get(code)?].middle);
+        Some(middle(one)?.distance_m(middle(other)?))
+    }
+
     /// The nearest first.
     pub fn neighbours(&self, code: &str) -> Vec<Neighbour<'_>> {
         let Some(&position) = self.positions.get(code) else { return Vec::new() };

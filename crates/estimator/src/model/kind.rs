@@ -7,7 +7,7 @@ use publication::dimension::bands::STAYERS;
 use publication::dimension::{DAY_TYPES, Dimension, dayparts};
 use publication::model::Role;
 use publication::product::Rows;
-use publication::{Inference, Measure, View};
+use publication::{Measure, View};
 use serde::{Deserialize, Serialize};
 
 use super::borders::follows_towns;
@@ -60,6 +60,7 @@ pub struct Traits {
     /// The source of each part of its error.
     pub sources: [Source; PARTS],
     pub(super) is_banded: bool,
+    pub(super) is_dated: bool,
     pub(super) is_timed: bool,
     pub(super) is_in_district: bool,
     pub(super) cuts_through_town: bool,
@@ -94,6 +95,9 @@ const MORNING: u8 = 6;
 /// The hours in which many people are out, and those in which most stays are brief.
 const BUSY_HOURS: Range<u8> = 8..20;
 const DAYTIME: Range<u8> = 10..20;
+
+/// Figures of earlier versions of the method err in other ways, and keep their released ranges.
+const FIRST_FITTED_METHOD: u32 = 3;
 
 const WORKING_DAYS: &str = "working days";
 
@@ -136,7 +140,7 @@ impl Traits {
         let (release, labels) =
             (origin.release, Labels { keys: origin.keys, labels: &cell.labels });
         let inference =
-            release.inference.as_ref().filter(|_| release.method == Inference::METHOD)?;
+            release.inference.as_ref().filter(|_| release.method.get() >= FIRST_FITTED_METHOD)?;
         let unseen = inference.density()?.unseen;
         // A lower bound has no error that could be fitted.
         cell.measured?.range_high?;
@@ -179,6 +183,7 @@ impl Traits {
                 && origin.keys.iter().any(|key| {
                     is_band(*key) && !matches!(key, Dimension::Hour | Dimension::Daypart)
                 }),
+            is_dated: day.is_some(),
             is_timed: hour.is_some(),
             is_in_district,
             cuts_through_town: is_in_district

@@ -5,7 +5,7 @@ use publication::dimension::Dimension as D;
 use publication::{Weighted, WeightsRecord};
 
 use super::operator::{DISTRICTS, Operator, Release, days, is_weekend};
-use crate::measure::{DAILY_VISITORS, VISITORS, VISITS};
+use crate::measure::{DAILY_VISITORS, PRESENT, VISITORS, VISITS};
 use crate::{Against, Break, Change, Comparison, Estimator, Request, finding};
 
 fn habit(day: Date) -> f64 {
@@ -244,4 +244,40 @@ fn a_weekend_is_compared_with_working_days_by_its_average_day() {
     };
     assert!((compared(&DAILY_VISITORS).change().unwrap().percent.value + 60.0).abs() < 0.1);
     assert!(matches!(compared(&VISITS), Comparison::Break(Break::OtherDays)));
+}
+
+#[test]
+fn a_crowd_in_the_daily_series_has_its_silent_people_and_an_ordinary_day_has_none_added() {
+    let dates = ["2026-10-12", "2026-10-13", "2026-10-14", "2026-10-15"];
+    // Of 20,000, so many are seen at 18:00 and at 22:00: a short crowd, one at its very end, and a long one.
+    for (early, late) in [(1_400.0, 5_600.0), (1_200.0, 3_400.0), (9_000.0, 10_000.0)] {
+        let series = || {
+            let keys: [(D, &[&str]); 3] =
+                [(D::PresentIn, &DISTRICTS), (D::Day, &dates), (D::Daypart, &["16-20", "20-24"])];
+            let mut series =
+                Release::new("daily_presence", "2026-10", "12-15").with(&keys, &[], |row| {
+                    25_000.0
+                        + f64::from(row[0] == "LU3" && row[1] == dates[2])
+                            * if row[2] == "16-20" { early } else { late }
+                });
+            series.manifest.inference.as_mut().unwrap().view = publication::View::Present;
+            series
+        };
+        let present = |operator: &Operator, date: &str| {
+            let request =
+                Request::new(&PRESENT).only(D::PresentIn, ["LU3"]).only(D::Daypart, ["20-24"]);
+            operator.one(&request.during(days(date, 1))).figure().unwrap()
+        };
+        let alone = present(&Operator::of([series()]), dates[2]);
+        assert!(alone.low < 45_000.0 && alone.high > Some(45_000.0), "{alone:?}");
+        let visitors = |place: &str, day: Date| {
+            habit(day) + 17_000.0 * f64::from(place == "LU3" && day.day() == 14)
+        };
+        let both = Operator::of([series(), Release::footfall("2026-10", "12-15", visitors)]);
+        let [usual, crowded] = [dates[1], dates[2]].map(|date| present(&both, date).value);
+        assert!(
+            (usual - 25_000.0).abs() < 1.0 && (crowded - 45_000.0).abs() < 2_000.0,
+            "{usual}, {crowded}"
+        );
+    }
 }

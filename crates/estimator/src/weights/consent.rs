@@ -15,7 +15,15 @@ pub(super) struct Consent(Vec<QualityRecord>);
 
 impl Consent {
     pub fn of(residents: &Manifest) -> Self {
-        Self(residents.quality.clone())
+        let of_consent = QualityRecord::rows_of_consent(None);
+        Self(
+            residents
+                .quality
+                .iter()
+                .filter(|record| record.rows.starts_with(&of_consent))
+                .cloned()
+                .collect(),
+        )
     }
 
     /// The weight of a cell that counts only people who consented. Without a published share, it stays as it is.
@@ -26,6 +34,7 @@ impl Consent {
             noise: weight.noise.hypot(noise(share)),
             // The more people are missing, the more it matters that they may use other sites.
             spread: weight.spread.hypot(1.0 - share.value),
+            ..weight
         })
     }
 

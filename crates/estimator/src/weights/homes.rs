@@ -32,6 +32,9 @@ const ROUNDS: usize = 6;
 /// The share of a group that the census does not have, so that raking can find customers in it.
 const TRACE: f64 = 1e-6;
 
+/// An operator's share of a district may lie so far from that of the larger place: 15 to 60 % are usual within one area.
+const MARKET_ERROR: f64 = 0.6;
+
 /// Some customers, and the adults that they represent.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Mass {
@@ -50,11 +53,24 @@ pub(super) struct Home {
     square: f64,
     /// Its middle, metres from that of the earth.
     pub middle: [f64; 3],
+    guess: Option<Guess>,
+}
+
+/// Says of a sector that its customers are only its part of what a larger place leaves over.
+#[derive(Clone, Copy)]
+struct Guess {
+    /// The position of that place among the published ones.
+    place: usize,
+    share: f64,
+    district: u16,
 }
 
 /// The sectors by number; `None` where the census or the residents say nothing.
+#[derive(Clone)]
 pub(super) struct Homes {
     pub all: Vec<Option<Home>>,
+    /// The residents of each sector, whether or not the census has it.
+    residents: Vec<f64>,
 }
 
 /// Some sectors together.
@@ -62,6 +78,8 @@ pub(super) struct Place {
     /// Those that have a weight, ascending.
     pub sectors: Vec<usize>,
     pub mass: Mass,
+    /// The share by which its weight may be off because its districts have no figure of their own.
+    pub guess_error: f64,
     sum: Home,
 }
 
@@ -79,16 +97,27 @@ impl Homes {
     pub fn of(codes: &Codes, residents: &Sheet, census: &Census) -> Self {
         let tables = tables(codes, residents);
         let expected = expected(codes, census);
-        let totals = totals(&tables, &expected);
+        let mut guesses = vec![None; expected.len()];
+        let totals = totals(codes, &tables, &expected, &mut guesses);
         let home = |(at, total): (usize, &Option<(f64, f64)>)| {
             let (total, square) = (*total)?;
             let mut customers = expected[at].unwrap_or([1.0; GROUPS]);
             scale(&mut customers, total);
             let squares = customers.map(|it| square * it / total);
             let middle = codes.middle_of(at)?.metres();
-            Some(Home { customers, adults: [0.0; GROUPS], squares, square, middle })
+            Some(Home {
+                customers,
+                adults: [0.0; GROUPS],
+                squares,
+                square,
+                middle,
+                guess: guesses[at],
+            })
         };
-        let mut homes = Self { all: totals.iter().enumerate().map(home).collect() };
+        let mut homes = Self {
+            all: totals.iter().enumerate().map(home).collect(),
+            residents: totals.iter().map(|total| total.map_or(0.0, |(people, _)| people)).collect(),
+        };
         for _ in 0..ROUNDS {
             tables.iter().rev().for_each(|it| homes.rake(codes, it));
             for (home, total) in homes.all.iter_mut().zip(&totals) {
@@ -184,7 +213,46 @@ impl Homes {
             sum.square += home.square;
             mass += home.mass();
         }
-        Place { sectors, mass, sum }
+        Place {
+            guess_error: self.guess_error(&sectors) / mass.customers.max(1.0),
+            sectors,
+            mass,
+            sum,
+        }
+    }
+
+    /// By how many customers the guesses of some sectors may be off together.
+    ///
+    /// Each district errs by itself, but all that share a place add up to it: half of them keep 1 − ½ of their variance.
+    fn guess_error(&self, sectors: &[usize]) -> f64 {
+        let (mut shares, mut customers) =
+            (BTreeMap::<usize, f64>::new(), BTreeMap::<(usize, u16), f64>::new());
+        for home in sectors.iter().filter_map(|sector| self.all[*sector].as_ref()) {
+            if let Some(Guess { place, share, district }) = home.guess {
+                *shares.entry(place).or_default() += share;
+                *customers.entry((place, district)).or_default() += home.mass().customers;
+            }
+        }
+        let variances = customers
+            .iter()
+            .map(|((place, _), customers)| customers.powi(2) * (1.0 - shares[place]).max(0.0));
+        MARKET_ERROR * variances.sum::<f64>().sqrt()
+    }
+
+    /// The residents of some sectors.
+    pub fn residents(&self, sectors: &[usize]) -> f64 {
+        sectors.iter().filter_map(|sector| self.residents.get(*sector)).sum()
+    }
+
+    /// Lets so many times the customers of some sectors stand for their adults, give or take `noise` of them in all.
+    pub fn scale(&mut self, sectors: &[usize], factor: f64, noise: f64) {
+        let all = self.residents(sectors);
+        for &sector in sectors {
+            if let Some(home) = &mut self.all[sector] {
+                home.customers = home.customers.map(|customers| factor * customers);
+                home.square += noise.powi(2) * self.residents[sector] / all;
+            }
+        }
     }
 }
 
@@ -306,12 +374,18 @@ fn expected(codes: &Codes, census: &Census) -> Vec<Option<ByGroup>> {
 }
 
 /// The customers of each sector with the square of half their interval; `None` where no place around it is published.
-fn totals(tables: &[Table<'_>], expected: &[Option<ByGroup>]) -> Vec<Option<(f64, f64)>> {
+/// `guesses` is told of those that share a place with other districts.
+fn totals(
+    codes: &Codes,
+    tables: &[Table<'_>],
+    expected: &[Option<ByGroup>],
+    guesses: &mut [Option<Guess>],
+) -> Vec<Option<(f64, f64)>> {
     let places: Vec<(&[usize], Ratio)> = tables.iter().flat_map(Table::whole_places).collect();
     let size = |at: &usize| expected[*at].map_or(1.0, |adults| adults.iter().sum::<f64>());
     let mut totals: Vec<Option<(f64, f64)>> = vec![None; expected.len()];
     let mut is_settled = vec![false; expected.len()];
-    for (sectors, people) in &places {
+    for (place, (sectors, people)) in places.iter().enumerate() {
         let half = (people.hi - people.lo) / 2.0;
         let (mut rest, mut square) = (people.value, half * half);
         for (customers, own_square) in sectors.iter().filter_map(|it| totals[*it]) {
@@ -339,8 +413,15 @@ fn totals(tables: &[Table<'_>], expected: &[Option<ByGroup>]) -> Vec<Option<(f64
             continue;
         };
         let whole: f64 = takers.iter().map(size).sum();
+        let is_of_districts =
+            takers.windows(2).any(|pair| codes.district_of(pair[0]) != codes.district_of(pair[1]));
         for at in takers {
             let share = size(&at) / whole;
+            guesses[at] = codes.district_of(at).filter(|_| is_of_districts).map(|district| Guess {
+                place,
+                share,
+                district,
+            });
             totals[at] = Some((rest.max(1.0) * share, half * half * share));
         }
     }

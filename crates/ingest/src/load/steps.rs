@@ -371,10 +371,7 @@ impl<'door> Load<'door> {
         // Whether or not anybody moved, so that no budget reveals anything about a person.
         let source = HomeSource::of(&self.record);
         let has_customers = files.iter().any(|it| it.mapping.class == Class::Customers);
-        if self.record.homes.is_empty()
-            || has_customers
-            || (source != HomeSource::Addresses && !same)
-        {
+        if self.record.homes.is_empty() || has_customers || (source.is_of_nights() && !same) {
             self.record.homes = [source.prefix(), &random_name()?].concat();
         }
         self.manifest.lists.insert(self.period.to_string(), self.lists.history);

@@ -275,6 +275,7 @@ impl Customers<'_> {
             subscriber,
             row: 0,
             birth_year: year.unwrap_or_default(),
+            is_attested: mapping.adults_only.is_some(),
             attributes,
             role,
             tenure,
@@ -301,12 +302,15 @@ impl Customers<'_> {
         folding.people
     }
 
-    /// The band of the youngest age that the user can have: a child is never taken for an adult.
-    fn age_band(&self, sim: &Sim) -> std::result::Result<AgeBand, &'static str> {
+    /// The number of the band of the youngest age that the user can have: a child is never taken for an adult.
+    fn age_band(&self, sim: &Sim) -> std::result::Result<u8, &'static str> {
         let year = u32::try_from(self.period.first_day().year()).unwrap_or_default();
         let birth_year = u32::from(sim.birth_year);
         match AgeBand::from_birth_year(birth_year, year) {
-            Some(band) => Ok(band),
+            Some(band) => Ok(band.index()),
+            None if birth_year == 0 && sim.is_attested => {
+                Ok(Attributes::UNKNOWN.get(Dimension::AgeBand))
+            }
             None if birth_year > 0 && birth_year + 18 >= year => Err(UNDER_18),
             None => Err("unknown_age"),
         }
@@ -466,11 +470,13 @@ impl Folding<'_> {
         let objected = sims.iter().any(|it| it.opt_out) || known.iter().any(|it| it.objected());
         let phone = sims.iter().find(|it| it.role == Role::Phone).or(sims.first());
         let (Some(phone), Some(name)) = (phone, names.first()) else { return };
-        let age_band = match self.customers.age_band(phone) {
+        // An attestation never overrules a year of birth, whichever of the person's SIMs has it.
+        let dated = sims.iter().find(|sim| phone.is_attested && sim.birth_year > 0);
+        let age_band = match self.customers.age_band(dated.unwrap_or(phone)) {
             _ if objected => Err((OBJECTED, Severity::Objection)),
             Err(UNDER_18) => Err((UNDER_18, Severity::Child)),
             _ if is_unanswered => Err((OBJECTED, Severity::Doubt)),
-            band => band.map(AgeBand::index).map_err(|why| (why, Severity::Doubt)),
+            band => band.map_err(|why| (why, Severity::Doubt)),
         };
         let age_band = match age_band {
             Ok(band) => band,

@@ -26,6 +26,9 @@ const POINTS: usize = 50_000;
 /// A sector is at most 16 points wide.
 const STEPS_MOST: i8 = 16;
 
+/// The cell of an event whose position lies beside the geography.
+pub const ELSEWHERE: &str = "(outside the geography)";
+
 /// A point that stands in for masts.
 pub struct StandIn {
     /// Its name as a cell.
@@ -118,10 +121,15 @@ impl StandIns {
             // A customer in a foreign network needs no cell.
             let is_abroad = value_of(chunk.integer(MCC), row)
                 .is_some_and(|it| !mapping.home_mcc.contains(&country_of(it)));
-            if let (Err(reason), false) = (&cell, is_abroad) {
-                chunk.refuse(row, *reason);
-            }
-            cells.push(cell.ok());
+            cells.push(match cell {
+                Ok(name) => Some(name),
+                Err(_) if is_abroad => None,
+                Err(Reason::Elsewhere) => Some(ELSEWHERE.into()),
+                Err(reason) => {
+                    chunk.refuse(row, reason);
+                    None
+                }
+            });
         }
         chunk.set_text(CELL_ID, cells.into_iter().collect::<StringArray>());
     }

@@ -29,8 +29,10 @@ pub struct Dropped {
 /// from another: speed means nothing if times are truncated.
 pub fn sift(events: &mut Vec<(u32, u32)>, points: &[Point], dropped: &mut Dropped) {
     let count = |events: &[(u32, u32)]| u64::try_from(events.len()).unwrap_or_default();
-    let all = count(events);
     events.sort_unstable();
+    // Events outside the geography were counted as dropped when they were read.
+    events.dedup_by(|next, kept| next == kept && kept.1 == vault::stay::OUTSIDE);
+    let all = count(events);
     events.dedup();
     dropped.duplicates += all - count(events);
     let far = |left: u32, right: u32| {

@@ -17,7 +17,7 @@ use crate::people::recent_ids::{Identity, RecentIds};
 use crate::people::register::{Register, Status};
 use crate::places::cells::{COARSE, Cells, FirstDeployment};
 use crate::places::countries::Countries;
-use crate::places::mast_stand_ins::StandIns;
+use crate::places::mast_stand_ins::{ELSEWHERE, StandIns};
 use crate::readers::rows::{Chunk, text_of, value_of, without_nought};
 use crate::readers::tally::Tally;
 use crate::readers::unlocated_cells::Event;
@@ -31,7 +31,7 @@ use crate::record::subscriber_id::IdReader;
 use crate::sources::discovery::SourceFile;
 use crate::web::call::Call;
 use crate::web::site_lookup::{Hosts, SiteFinder};
-use vault::stay::ABROAD;
+use vault::stay::{ABROAD, OUTSIDE};
 use vault::visit::Records;
 
 const DAY_MS: i64 = 86_400_000;
@@ -142,6 +142,14 @@ impl Intake {
                 _ => {
                     (self.event(columns, row, (known, first), file), value_of(columns.numbers, row))
                 }
+            };
+            // An event outside the geography counts among the dropped; only that the person was away is stored.
+            let outcome = match outcome {
+                Ok((key, OUTSIDE)) if file.mapping.class != Class::Web => {
+                    packed.push(Row { key: key.pack(), beside: OUTSIDE, activity: 0 });
+                    Err(Reason::Elsewhere)
+                }
+                outcome => outcome,
             };
             let is_home = |it| file.mapping.home_mcc.contains(&country_of(it));
             tally.at_home += u64::from(visitor.is_some_and(is_home));
@@ -259,6 +267,9 @@ impl Intake {
         let day = admitted.moment.day;
         let later = || {
             let cell = text_of(columns.names, row).ok_or(Reason::UnknownCell)?;
+            if cell == ELSEWHERE {
+                return Err(Reason::Elsewhere);
+            }
             self.cells.deployment(without_nought(cell), day)
         };
         let deployment = match (first.on(day).map_or_else(later, Ok), foreign) {
@@ -266,6 +277,7 @@ impl Intake {
             (Err(Reason::UnknownCell), Some(country)) if !self.guests.contains(admitted.person) => {
                 ABROAD | u32::from(u16::try_from(country).map_err(|_| Reason::UnknownCountry)?)
             }
+            (Err(Reason::Elsewhere), _) => return Ok((admitted.key(admitted.device), OUTSIDE)),
             (deployment, _) => deployment?,
         };
         let at = usize::try_from(deployment).unwrap_or(usize::MAX);

@@ -89,7 +89,7 @@ impl DayTable for PresenceTable {
 #[derive(Serialize, Deserialize)]
 pub struct Places {
     /// By the number of the deployment; apart from the rest of it, so that they fit the cache.
-    /// None at a shut mast: rows that waited for their day may have been read while it was open.
+    /// None outside the geography, and at a shut mast: rows that waited for their day may have been read while it was open.
     districts: Vec<Option<u16>>,
     points: Vec<Point>,
     /// Visitors from abroad have stays, but no presence.
@@ -106,10 +106,14 @@ impl Places {
         guests: RoaringBitmap,
         stays: Option<StayGround>,
     ) -> Self {
+        let is_outside = |number| stays.as_ref().is_some_and(|ground| ground.is_outside(number));
         let districts = deployments
             .iter()
             .zip(shut)
-            .map(|(it, is_shut)| (!is_shut).then_some(it.district))
+            .enumerate()
+            .map(|(number, (deployment, is_shut))| {
+                (!is_shut && !is_outside(number)).then_some(deployment.district)
+            })
             .collect();
         Self {
             districts,

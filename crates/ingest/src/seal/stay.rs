@@ -64,6 +64,8 @@ pub struct Masts {
     pub network: Network,
     /// The mast of each deployment; none at a sensitive place.
     pub of_deployment: Vec<Option<u32>>,
+    /// Whether the people at each mast are outside the geography.
+    pub is_outside: Vec<bool>,
 }
 
 /// The public facts that stays are found with.
@@ -87,6 +89,12 @@ impl StayGround {
         let days = days.map(|(number, date)| Ok((number, LocalDay::new(date, zone)?)));
         Ok(Self { masts, days: days.collect::<Result<_>>()? })
     }
+
+    /// Whether the people at a deployment are outside the geography.
+    pub fn is_outside(&self, deployment: usize) -> bool {
+        let mast = self.masts.of_deployment.get(deployment).copied().flatten();
+        mast.and_then(|mast| self.masts.is_outside.get(usize::try_from(mast).ok()?)) == Some(&true)
+    }
 }
 
 /// Finds the segments of one person and day after another.
@@ -106,7 +114,7 @@ impl<'ground> StaySealer<'ground> {
 
     /// Takes the events of one of a person's devices, ascending: second and number of the deployment.
     pub fn take_device(&mut self, events: &[(u32, u32)]) {
-        let Masts { network, of_deployment } = &self.ground.masts;
+        let Masts { network, of_deployment, .. } = &self.ground.masts;
         self.other.clear();
         self.other.extend(events.iter().filter_map(|&(second, deployment)| {
             let mast = match deployment & !COARSE {

@@ -22,8 +22,9 @@ use super::month::{Deriver, Month};
 use super::person::Person;
 use super::recall::Recall;
 use super::settings::{Count, Counting, Feed, Settings};
+use super::silence::Silence;
 use super::tally::Tally;
-use super::{thinning, weighting};
+use super::thinning;
 use vault::Snapshot;
 
 /// The ordinal of a visitor from abroad, and the code of their country.
@@ -93,10 +94,10 @@ struct Derived {
     roles: Vec<Role>,
     /// One for each derived list of the settings.
     lists: Vec<Rows>,
-    /// How much of each person's days went unseen; empty if no stays are read.
-    unseen: Vec<u16>,
-    /// The sector of each person's night home, if a count needs them.
-    night_homes: Option<Vec<u32>>,
+    /// What each person's silences may hide; empty if no stays are read.
+    silences: Vec<Silence>,
+    /// Each person at the address, or else at the night home, if a count needs that.
+    night_homes: Option<Vec<Person>>,
 }
 
 impl Derived {
@@ -104,9 +105,7 @@ impl Derived {
     #[inline]
     fn person(&self, block: &Block, at: usize, feed: &Feed) -> Person {
         match &self.night_homes {
-            Some(homes) if feed.reads_night_homes => {
-                Person { sector: homes[at], ..block.people[at] }
-            }
+            Some(homes) if feed.reads_night_homes => homes[at],
             _ => block.people[at],
         }
     }
@@ -194,8 +193,8 @@ impl<'count> Counter<'count> {
             let person = derived.person(block, at, own.feed);
             let rows = own.rows(block, derived, at);
             if !is_outside {
-                let unseen = derived.unseen.get(at).copied().unwrap_or_default();
-                tally.add(Person { unseen, ..person }, &rows.iter().copied());
+                let silence = derived.silences.get(at).copied().unwrap_or_default();
+                tally.add(Person { silence, ..person }, &rows.iter().copied());
             }
         }
     }
@@ -255,13 +254,13 @@ pub fn count(
     settings.sources.read(files, range, |block| {
         whom.roles(block, &mut derived.roles);
         if let Some(Recall::Reading(kept)) = &mut recall {
-            kept.read(block, &mut derived.lists[0], &mut derived.unseen)?;
+            kept.read(block, &mut derived.lists[0], &mut derived.silences)?;
         } else if let Some((month, derivers)) = &mut stays {
             derive((block, month), derivers, &mut derived, &mut counters);
         }
         if let Some(Recall::Writing(writers)) = &mut recall {
             for (writer, list) in writers.iter_mut().zip(&derived.lists) {
-                writer.write(block, list, &derived.unseen);
+                writer.write(block, list, &derived.silences);
             }
         }
         for counter in &mut counters {
@@ -281,11 +280,11 @@ pub fn count(
 fn derive(
     (block, month): (&Block, &mut Month),
     derivers: &[(Deriver, Option<usize>)],
-    Derived { roles, lists, unseen, night_homes }: &mut Derived,
+    Derived { roles, lists, silences, night_homes }: &mut Derived,
     counters: &mut [Counter<'_>],
 ) {
     lists.iter_mut().for_each(Rows::clear);
-    unseen.clear();
+    silences.clear();
     night_homes.iter_mut().for_each(Vec::clear);
     block.each_month(|(at, _), person, days| {
         let (role, mut lived) = (roles[at], month.of(person, days));
@@ -304,11 +303,11 @@ fn derive(
                 }
             });
         }
-        unseen.push(weighting::unseen(lived.spells()));
+        silences.push(lived.silence());
         let mut housed = person;
         if let Some(homes) = night_homes {
-            housed.sector = lived.night_home();
-            homes.push(housed.sector);
+            housed = lived.housed();
+            homes.push(housed);
         }
         let mut vectors = None;
         for counter in counters.iter_mut().filter(|_| role == Role::Customer) {

@@ -35,24 +35,26 @@ pub(crate) struct QualityCounts {
     pub visibility: PartSums,
     /// The same by home region; empty where visibility is not measured.
     pub visibility_by_region: Vec<PartSums>,
+    /// The customers of each district by their kind; empty unless the plan is the base of weights.
+    pub kinds_by_district: Vec<u32>,
     /// People who consented and the others, by age band and then of unknown age; empty where consent is not measured.
     /// It is counted after the scan, and no worker sends it.
     pub consent_by_age: Vec<PartSums>,
 }
 
 /// The same as plain numbers, in the same order.
-type Sent = (u32, Vec<u32>, [[u64; 2]; 3], Vec<[u64; 2]>);
+type Sent = (u32, Vec<u32>, [[u64; 2]; 3], Vec<[u64; 2]>, Vec<u32>);
 
 impl From<QualityCounts> for Sent {
     fn from(own: QualityCounts) -> Self {
         let pairs = [own.coverage, own.frame, own.visibility].map(PartSums::parts);
         let regions = own.visibility_by_region.into_iter().map(PartSums::parts);
-        (own.people, own.classes, pairs, regions.collect())
+        (own.people, own.classes, pairs, regions.collect(), own.kinds_by_district)
     }
 }
 
 impl From<Sent> for QualityCounts {
-    fn from((people, classes, pairs, regions): Sent) -> Self {
+    fn from((people, classes, pairs, regions, kinds_by_district): Sent) -> Self {
         let [coverage, frame, visibility] = pairs.map(PartSums::of_parts);
         let visibility_by_region = regions.into_iter().map(PartSums::of_parts).collect();
         Self {
@@ -62,6 +64,7 @@ impl From<Sent> for QualityCounts {
             frame,
             visibility,
             visibility_by_region,
+            kinds_by_district,
             consent_by_age: Vec::new(),
         }
     }
@@ -197,9 +200,9 @@ impl QualityCounts {
         self.coverage.merge(other.coverage);
         self.frame.merge(other.frame);
         self.visibility.merge(other.visibility);
-        each(&mut self.classes, &other.classes, |own, it| {
-            own.checked_add(*it).map(|it| *own = it)
-        })?;
+        let add = |people: &mut u32, more: &u32| people.checked_add(*more).map(|all| *people = all);
+        each(&mut self.classes, &other.classes, add)?;
+        each(&mut self.kinds_by_district, &other.kinds_by_district, add)?;
         each(&mut self.visibility_by_region, &other.visibility_by_region, |own, other| {
             own.merge(*other);
             Some(())

@@ -13,6 +13,7 @@ use serde::{Deserialize, Serialize};
 
 use super::layout::{AMOUNT, DAY, HOUR, PARTS, find, mask, part, place};
 pub use super::layout::{bits, take};
+use super::silence::Trace;
 use super::terms::Term;
 use error::{Error, Result};
 use planning::plan::{PrivatePlan, snapshot_hours_in};
@@ -65,6 +66,12 @@ impl DerivedRow {
     #[inline]
     pub fn adding(self, amount: u16) -> Self {
         self.put(amount, &AMOUNT)
+    }
+
+    /// With the trace that it left, in the bits of a stay or of a trip.
+    #[inline]
+    pub fn traced(self, trace: Trace, bits: &Range<u32>) -> Self {
+        self.put(trace.code(), bits)
     }
 
     /// The row of a number.

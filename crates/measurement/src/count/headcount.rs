@@ -1,8 +1,8 @@
 //! Headcounts: a person who was seen in a cell also stands for those whose phones were silent there.
 //!
-//! A phone with 3 spells a day has u = 1/3 − 1/30 = 0.3. Seen as a visitor on two days, its owner adds
-//! 2 × (1 + 6 × 0.3) = 5.6 days of footfall, and one different visitor. Seen on one day only, the owner adds
-//! 1 + 5 × 0.3 = 2.5 different visitors, since many such people are missed altogether.
+//! A phone with 3 spells a day has u = 1/3 − 1/30 = 0.3. Glimpsed in a place on two days, its owner adds
+//! 2 × (1 + 7.5 × 0.3) = 6.5 days of footfall, and one different visitor. Glimpsed on one day only, the owner adds
+//! 1 + 6 × 0.3 = 2.8 different visitors, since many such people are missed altogether.
 //!
 //! The constants are the same in every month, so they add nothing to a change; docs/place-accuracy.md has their errors.
 //! Guarantee: a headcount is a sum beside `people`, and never decides whether a cell has a quorum.
@@ -13,21 +13,24 @@ use publication::dimension::Dimension;
 use publication::{Measure, View};
 use serde::{Deserialize, Serialize};
 
-use super::derived_row::WORKER;
-use super::layout::{AMOUNT, part, take};
+use super::layout::part;
 use super::person::Person;
+use super::silence::Trace;
 use super::weighting::{UNSEEN_UNITS, WEIGHT_UNITS};
 
-/// The c of the weight 1 + c·u, in hundredths. A working day is long, and seldom missed.
-const WORKER_DAY: u64 = 100;
-const VISITOR_DAY: u64 = 600;
+/// The c of a glimpse's weight 1 + c·u, in hundredths.
+const VISITOR_DAY: u64 = 750;
+const VISITOR_OF_A_DATE: u64 = 1_050;
 /// The stays that are found are the longer ones, and they fill the silences around them; so hours lack less than days.
-const VISITOR_HOUR: u64 = 160;
-const VISITOR_DAYPART: u64 = 300;
-const VISITOR_OF_ONE_DAY: u64 = 500;
+const VISITOR_HOUR: u64 = 300;
+const VISITOR_DAYPART: u64 = 390;
+const VISITOR_OF_ONE_DAY: u64 = 600;
 /// Near the home or workplace one sighting is taken for an echo, so such a visit is found only if it is seen twice.
-/// This is added to the c of days, dayparts and different people.
-const NEARBY: u64 = 1_500;
+/// Its c is so many times as large.
+const NEARBY: u64 = 3;
+
+/// A commuter stands for at most so many others.
+pub const UNSEEN_COMMUTERS_MAX: u64 = 3;
 
 /// The c of a commuter's weight 1 + c·u², in hundredths. A workplace must be seen on two days, so c falls with the square of
 /// the working days, and faster while hardly one may be missed. Of a single working day, one sighting is enough.
@@ -61,11 +64,8 @@ pub enum Headcount {
 /// What one person's rows in one cell show.
 #[derive(Clone, Copy, Default)]
 pub struct SeenInCell {
-    /// A bit for each day.
-    days: u32,
-    is_worker: bool,
-    /// Whether a stay lies beyond the echoes of home and workplace.
-    is_far: bool,
+    /// For each trace, a bit for each day that has it.
+    days: [u32; Trace::ALL.len()],
     stay_weight: u64,
 }
 
@@ -73,10 +73,17 @@ impl SeenInCell {
     /// Adds a packed row, which weighs so much as a stay.
     #[inline]
     pub fn add(&mut self, row: u64, stay_weight: u64) {
-        self.days |= 1 << part(row, Dimension::Day);
-        self.is_worker |= part(row, Dimension::Segment) == usize::from(WORKER);
-        self.is_far |= take(row, &AMOUNT) == 0;
+        self.days[usize::from(Trace::of(row, false).code())] |= 1 << part(row, Dimension::Day);
         self.stay_weight = self.stay_weight.max(stay_weight);
+    }
+
+    /// How many days have each trace as their best.
+    fn days_by_trace(self) -> impl Iterator<Item = (Trace, u64)> {
+        Trace::ALL.into_iter().zip(self.days).scan(0_u32, |better, (trace, days)| {
+            let only = days & !*better;
+            *better |= days;
+            Some((trace, only.count_ones().into()))
+        })
     }
 }
 
@@ -103,52 +110,56 @@ impl Headcount {
 
     /// What a person adds to a cell, in the units of a weight: person-days for an average day, else different people.
     pub fn amount(self, measure: Measure, person: Person, seen: SeenInCell) -> u64 {
-        let (unseen, days) = (u64::from(person.unseen), u64::from(seen.days.count_ones()));
-        let counts_days = measure == Measure::AverageDay;
-        let nearby = if seen.is_far { 0 } else { NEARBY };
-        let added = match self {
-            Self::Commuters { working_days } => {
-                commuter_constant(working_days) * unseen.pow(2) / u64::from(UNSEEN_UNITS)
-            }
-            _ if !counts_days && days > 1 => 0,
-            _ if seen.is_worker => WORKER_DAY * unseen,
-            Self::ByLength => seen.stay_weight.saturating_sub(WEIGHT_UNITS),
-            Self::AtHour => VISITOR_HOUR * unseen,
-            Self::InDaypart => (VISITOR_DAYPART + nearby) * unseen,
-            Self::OfMonth if !counts_days => (VISITOR_OF_ONE_DAY + nearby) * unseen,
-            Self::OfMonth | Self::OfDate => (VISITOR_DAY + nearby) * unseen,
-        };
+        let (silence, counts_days) = (person.silence, measure == Measure::AverageDay);
         // Noise and the smallest published sum grow with the heaviest people. So weights end early, and the constants make up for it.
-        let people_max = match self {
-            Self::ByLength => 16,
-            Self::OfMonth | Self::Commuters { .. } if !counts_days => 4,
-            _ => 5,
+        let (constant, people_max) = match self {
+            Self::Commuters { working_days } => {
+                let added = commuter_constant(working_days) * u64::from(silence.unseen).pow(2)
+                    / u64::from(UNSEEN_UNITS);
+                return WEIGHT_UNITS + added.min(UNSEEN_COMMUTERS_MAX * WEIGHT_UNITS);
+            }
+            _ if !counts_days && seen.days_by_trace().map(|(_, days)| days).sum::<u64>() > 1 => {
+                return WEIGHT_UNITS;
+            }
+            Self::ByLength => (0, 16),
+            Self::AtHour => (VISITOR_HOUR, 5),
+            Self::InDaypart => (VISITOR_DAYPART, 5),
+            Self::OfMonth if !counts_days => (VISITOR_OF_ONE_DAY, 5),
+            Self::OfDate => (VISITOR_OF_A_DATE, 6),
+            // Over a month, a worker adds as much.
+            Self::OfMonth => (VISITOR_DAY, 16),
         };
-        (WEIGHT_UNITS + added).min(people_max * WEIGHT_UNITS) * if counts_days { days } else { 1 }
+        let weight = |trace: Trace| match trace {
+            Trace::Glimpse | Trace::Nearby if self == Self::ByLength => {
+                seen.stay_weight.max(WEIGHT_UNITS)
+            }
+            Trace::Nearby if self != Self::AtHour => {
+                WEIGHT_UNITS + silence.added(trace, NEARBY * constant)
+            }
+            _ => WEIGHT_UNITS + silence.added(trace, constant),
+        };
+        seen.days_by_trace()
+            .map(|(trace, days)| days * weight(trace).min(people_max * WEIGHT_UNITS))
+            .sum()
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::count::derived_row::{DerivedRow, VISITOR};
-    use crate::count::weighting::unseen;
+    use crate::count::derived_row::DerivedRow;
+    use crate::count::layout::TRACE_OF_STAY;
+    use crate::count::silence::Silence;
 
-    /// The tenths of a person that somebody with so many spells a day adds, with rows on these days.
-    fn tenths(
-        headcount: Headcount,
-        measure: Measure,
-        spells: f64,
-        segment: u8,
-        days: &[u8],
-    ) -> u64 {
-        let person = Person { token: 7, unseen: unseen(spells), ..Person::FIRST };
+    /// The tenths of a person that somebody adds who has so many spells a day, and missed a fifth of the regular days.
+    fn tenths(headcount: Headcount, measure: Measure, spells: f64, days: &[(u8, Trace)]) -> u64 {
+        let person = Person { token: 7, silence: Silence::of(spells, 1.0, 0.25), ..Person::FIRST };
         let mut seen = SeenInCell::default();
-        for &day in days {
+        for &(day, trace) in days {
             seen.add(
                 DerivedRow::default()
                     .with(Dimension::Day, day)
-                    .with(Dimension::Segment, segment)
+                    .traced(trace, &TRACE_OF_STAY)
                     .pack(),
                 0,
             );
@@ -158,18 +169,23 @@ mod tests {
 
     #[test]
     fn a_seldom_seen_person_stands_for_more_and_a_well_seen_one_for_one() {
-        use Headcount::{AtHour, Commuters, OfDate, OfMonth};
+        use Headcount::{AtHour, ByLength, Commuters, OfDate, OfMonth};
         use Measure::{AverageDay, Rows};
-        assert_eq!(tenths(OfMonth, AverageDay, 3.0, VISITOR, &[0, 0, 30]), 56);
-        assert_eq!(tenths(OfMonth, AverageDay, 3.0, WORKER, &[0, 30]), 26);
-        assert_eq!(tenths(OfMonth, Rows, 3.0, VISITOR, &[0, 30]), 10);
-        assert_eq!(tenths(OfMonth, Rows, 3.0, VISITOR, &[4, 4]), 25);
-        assert_eq!(tenths(OfDate, Rows, 3.0, VISITOR, &[4]), 28);
-        assert_eq!(tenths(OfDate, Rows, 30.0, VISITOR, &[4]), 10);
-        assert_eq!(tenths(AtHour, AverageDay, 3.0, VISITOR, &[4]), 15);
-        assert_eq!(tenths(Headcount::ByLength, AverageDay, 3.0, WORKER, &[0, 30]), 26);
+        use Trace::{Clear, Glimpse, Regular};
+        assert_eq!(
+            tenths(OfMonth, AverageDay, 3.0, &[(0, Glimpse), (0, Glimpse), (30, Glimpse)]),
+            65
+        );
+        assert_eq!(tenths(OfMonth, AverageDay, 3.0, &[(0, Regular), (30, Regular)]), 25);
+        assert_eq!(tenths(OfMonth, AverageDay, 3.0, &[(0, Glimpse), (0, Clear)]), 10);
+        assert_eq!(tenths(OfMonth, Rows, 3.0, &[(0, Glimpse), (30, Glimpse)]), 10);
+        assert_eq!(tenths(OfMonth, Rows, 3.0, &[(4, Glimpse), (4, Glimpse)]), 28);
+        assert_eq!(tenths(OfDate, Rows, 3.0, &[(4, Glimpse)]), 42);
+        assert_eq!(tenths(OfDate, Rows, 30.0, &[(4, Glimpse)]), 10);
+        assert_eq!(tenths(AtHour, AverageDay, 3.0, &[(4, Glimpse)]), 19);
+        assert_eq!(tenths(ByLength, AverageDay, 3.0, &[(0, Regular), (30, Regular)]), 25);
         let commuter =
-            |working_days, spells| tenths(Commuters { working_days }, Rows, spells, 0, &[0]);
+            |working_days, spells| tenths(Commuters { working_days }, Rows, spells, &[(0, Clear)]);
         assert_eq!([commuter(5, 1.0), commuter(21, 1.0), commuter(2, 0.0)], [22, 11, 40]);
         // Three days of real diaries show 63 % of the commuters, who have about 3.3 spells a day.
         assert_eq!(commuter(3, 3.3), 16);

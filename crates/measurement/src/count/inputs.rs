@@ -49,11 +49,18 @@ pub fn of<'own>(plan: &PrivatePlan, snapshot: &'own Snapshot) -> Result<Vec<Inpu
     Ok(inputs)
 }
 
-/// Whether a plan may look at homes in a month without addresses, so that they must be found in the stays.
+/// Whether a plan counts people without an address at their night homes, so that these must be found in the stays.
+///
+/// A question does so only in a month without any addresses. Else one about an area is charged to those who have their
+/// address there, and must not depend on anybody else.
+#[must_use]
 pub fn reads_night_homes(plan: &PrivatePlan, snapshot: &Snapshot) -> bool {
-    let grouped = plan.marginals().flat_map(|(_, table)| table.by.iter().copied());
-    let mut named = grouped.chain(plan.filters.iter().map(|it| it.dimension));
-    snapshot.has_night_homes() && (named.any(Dimension::is_home) || Joint::of(plan).is_some())
+    let is_grouped = plan.marginals().flat_map(|(_, table)| &table.by).any(|key| key.is_home());
+    let is_filtered = plan.filters.iter().any(|filter| filter.dimension.is_home());
+    if snapshot.has_night_homes() {
+        return is_grouped || is_filtered || Joint::of(plan).is_some();
+    }
+    is_grouped && !is_filtered && !plan.is_question() && !snapshot.stays.days.is_empty()
 }
 
 /// The filters on days, if the stored rows of other days change no counter.

@@ -83,7 +83,8 @@ impl Waiting {
     /// Gives each row its weight.
     pub fn weigh(&mut self, weighting: &Weighting) {
         let rows = self.rows.iter().zip(&self.owners);
-        self.weights.extend(rows.map(|it| weighting.weight(self.people[it.1.owner()], *it.0)));
+        self.weights
+            .extend(rows.map(|it| weighting.weight(self.people[it.1.owner()].silence, *it.0)));
     }
 
     pub fn clear(&mut self) {

@@ -21,6 +21,20 @@ pub const PLACES: [Range<u32>; 2] = [22..38, 38..54];
 pub const PARTS: [Range<u32>; 4] =
     [54..64, HOUR.start..WEEKEND.end, place(Role::Destination), place(Role::Origin)];
 
+/// Where a stay has its trace, and where a trip has.
+pub const TRACE_OF_STAY: Range<u32> = 52..54;
+pub const TRACE_OF_TRIP: Range<u32> = 62..64;
+const _: () = {
+    assert!(
+        beside(Dimension::Dwell, BITS) & mask(&TRACE_OF_STAY) << TRACE_OF_STAY.start == 0,
+        "a band has the bits of a stay's trace"
+    );
+    assert!(
+        beside(Dimension::Purpose, BITS) >> TRACE_OF_TRIP.start == 0,
+        "a band has the bits of a trip's trace"
+    );
+};
+
 /// The bits of a place.
 #[inline]
 pub const fn place(role: Role) -> Range<u32> {

@@ -10,6 +10,7 @@ mod anchors;
 mod clock;
 mod journeys;
 mod migration;
+mod nights;
 mod places;
 mod present;
 mod rows;
@@ -17,21 +18,24 @@ mod spells;
 #[cfg(test)]
 mod tests;
 mod timeline;
+mod traces;
 mod visits;
 mod ways;
 mod zones;
 
 use std::ops::Range;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use jiff::civil::Date;
+use publication::customers::Standing;
 use publication::dimension::Dimension;
 use publication::{Measure, View};
-use reference::{Geography, Network, Point};
+use reference::{Geography, Network, Point, Territory};
 use serde::{Deserialize, Serialize};
 
 use super::derived_row::DerivedRow;
 use super::person::Person;
+use super::silence::{Silence, Trace};
 use anchors::Anchors;
 use error::Result;
 use planning::plan::{PrivatePlan, snapshot_hours_in};
@@ -40,7 +44,7 @@ use rows::Habit;
 pub(super) use timeline::Seen;
 use timeline::Timeline;
 use vault::homes::EarlierHome;
-use vault::stay::{LocalDay, SegmentKind, StayRow};
+use vault::stay::{LocalDay, OUTSIDE, SegmentKind, StayRow};
 use vault::{Snapshot, masts};
 use zones::Zones;
 
@@ -55,8 +59,11 @@ pub struct Ground {
     /// The loaded days, ascending.
     days: Vec<Day>,
     zones: Zones,
-    /// Whether night homes take the place of addresses.
+    /// Whether the month has no addresses at all.
     has_night_homes: bool,
+    /// Whether the people at each mast are outside the geography; found when the first month is inferred.
+    #[serde(skip)]
+    is_outside: Arc<OnceLock<Vec<bool>>>,
 }
 
 /// A loaded day.
@@ -88,6 +95,7 @@ impl Ground {
             days,
             zones: Zones::default(),
             has_night_homes: snapshot.has_night_homes(),
+            is_outside: Arc::default(),
         })
     }
 
@@ -111,9 +119,20 @@ impl Ground {
         own.map_or(Spot::NONE, |(position, short)| Spot { position, short, district })
     }
 
-    /// The sector in which a person at a mast is counted.
+    /// The sector in which a person at a mast is counted: [`Spot::NONE`] outside the geography, and none at a shut mast.
     fn drawn(&self, mast: u32, token: u32) -> Option<Spot> {
-        self.network.position(mast, token).map(|it| self.spot(it))
+        if mast == OUTSIDE {
+            return Some(Spot::NONE);
+        }
+        let position = self.network.position(mast, token)?;
+        let is_outside = self
+            .is_outside
+            .get_or_init(|| Territory::masts_outside(&self.geography, &self.network));
+        Some(if *is_outside.get(usize::try_from(mast).ok()?)? {
+            Spot::NONE
+        } else {
+            self.spot(position)
+        })
     }
 }
 
@@ -166,11 +185,22 @@ struct Piece {
     kind: SegmentKind,
     /// Whether a trip from the stay before ends at its start.
     is_arrival: bool,
+    /// How its visit was seen, and how the way to it was.
+    trace: Trace,
+    trace_of_arrival: Trace,
 }
 
 impl Piece {
     const fn steps(&self) -> u16 {
         self.end.saturating_sub(self.start)
+    }
+
+    /// Extends it over a later piece. Both together are missed no more often than the one that is better seen.
+    fn join(&mut self, next: &Self) {
+        self.end = self.end.max(next.end);
+        if !next.is_pass() {
+            self.trace = if self.is_pass() { next.trace } else { self.trace.min(next.trace) };
+        }
     }
 
     fn is_stay(&self) -> bool {
@@ -360,7 +390,7 @@ impl Month {
 
     /// The month of a person with these stored rows of each loaded day.
     pub const fn of<'own>(&'own mut self, person: Person, days: Days<'own>) -> Lived<'own> {
-        Lived { month: self, person, days, inferred: None, spells: 0.0 }
+        Lived { month: self, person, days, inferred: None, silence: Silence::NONE }
     }
 }
 
@@ -374,7 +404,7 @@ pub struct Lived<'own> {
     days: Days<'own>,
     /// What the timeline holds: whether it is of the thinned half, and what was found.
     inferred: Option<(bool, Anchors, Seen)>,
-    spells: f64,
+    silence: Silence,
 }
 
 impl Lived<'_> {
@@ -389,18 +419,37 @@ impl Lived<'_> {
         let (anchors, seen) = timeline.infer(self.person, (self.days, is_thinned), ground);
         self.inferred = Some((is_thinned, anchors, seen));
         if !is_thinned {
-            self.spells = seen.spells;
+            self.silence = seen.silence;
         }
         (anchors, seen)
     }
 
-    /// The spells of an average day, without thinning; none if no rows were inferred.
-    pub const fn spells(&self) -> f64 {
-        self.spells
+    /// What the silences may hide, without thinning; nothing if no rows were inferred.
+    pub const fn silence(&self) -> Silence {
+        self.silence
+    }
+
+    /// The person at the address, or else at the night home.
+    pub fn housed(&mut self) -> Person {
+        let Month { ground, timeline, .. } = &*self.month;
+        let Some(district) =
+            ground.district(ground.spot(vault::sectors::position(self.person.sector)))
+        else {
+            // Where nobody has an address, every table counts people at their night homes.
+            let standing =
+                if ground.has_night_homes { Standing::AtAddress } else { Standing::AtNightHome };
+            return Person { sector: self.night_home(), standing, ..self.person };
+        };
+        // Where no mast is loaded, silence says nothing about a SIM.
+        let is_dormant = self.days.iter().all(|rows| rows.is_empty()) && timeline.serves(district);
+        Person {
+            standing: if is_dormant { Standing::Dormant } else { Standing::AtAddress },
+            ..self.person
+        }
     }
 
     /// The position of the night home's sector, or one beyond all sectors.
-    pub fn night_home(&mut self) -> u32 {
+    fn night_home(&mut self) -> u32 {
         self.infer(false).0.home.map_or(vault::sectors::NONE, |it| it.sector.position)
     }
 
@@ -431,7 +480,8 @@ impl Lived<'_> {
             let tally = &mut self.month.tally;
             return match of.view {
                 View::Inbound => {
-                    journeys::inbound(segments, (ground, self.person.token), tally, rows);
+                    let spells = spells::of_days_seen(ground, self.days);
+                    journeys::inbound(segments, spells, (ground, self.person.token), tally, rows);
                 }
                 _ => journeys::outbound(segments, tally, rows),
             };
@@ -466,7 +516,7 @@ impl Lived<'_> {
                 life.footfall(habits, rows);
             }
             View::ZonePresence if of.form == RowForm::Footfall => {
-                life.in_zones(tally, |time, row| life.append_footfall(time, row, rows));
+                life.in_zones(tally, |time, row| rows::Life::append_footfall(time, row, rows));
             }
             View::Stay => rows.extend_from_slice(stays),
             View::LocatedVisit => life.hours_of_stays(rows),
@@ -474,7 +524,7 @@ impl Lived<'_> {
             View::Trip if of.form == RowForm::Kilometres => rows.extend(life.trips_in_kilometres()),
             View::Trip => life.append_trips(rows),
             View::ZonePresence => life.in_zones(tally, |_, row| rows.push(row.pack())),
-            View::Routine => rows.extend(life.routine(trips, seen.spells).map(DerivedRow::pack)),
+            View::Routine => rows.extend(life.routine(trips, seen.silence).map(DerivedRow::pack)),
             // The other views are not made of this month's stays alone.
             _ => {}
         }

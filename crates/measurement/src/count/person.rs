@@ -1,8 +1,11 @@
 //! The attributes of one person, as the count reads them. Proof: tally.md.
 
+use publication::customers::Standing;
 use publication::dimension::{ATTRIBUTES, Dimension, Field};
 use reference::Gender;
 use vault::people::Attributes;
+
+use super::silence::Silence;
 
 /// The position of the first attribute after gender and age band.
 const FIRST_ADDED: usize = 2;
@@ -20,19 +23,36 @@ pub struct Person {
     pub added: [u8; ATTRIBUTES - FIRST_ADDED],
     /// Index of the home sector, or one beyond all sectors when none.
     pub sector: u32,
-    /// How much of the person's days went unseen (`weighting::unseen`); 0 where rows are not weighted.
-    pub unseen: u16,
+    /// What the person's silences may hide; nothing where rows are not weighted.
+    pub silence: Silence,
+    /// What the events say of the home, where a plan reads night homes.
+    pub standing: Standing,
 }
 
 impl Person {
     /// Somebody in the first bin of every attribute, of whom a test changes what it is about.
     #[cfg(test)]
-    pub const FIRST: Self =
-        Self { token: 0, gender: 0, age_band: 0, added: [0; _], sector: 0, unseen: 0 };
+    pub const FIRST: Self = Self {
+        token: 0,
+        gender: 0,
+        age_band: 0,
+        added: [0; _],
+        sector: 0,
+        silence: Silence::NONE,
+        standing: Standing::AtAddress,
+    };
 
     pub(super) const fn new(token: u32, known: Attributes) -> Self {
         let [gender, age_band, added @ ..] = known.bins;
-        Self { token, gender, age_band, added, sector: known.sector, unseen: 0 }
+        Self {
+            token,
+            gender,
+            age_band,
+            added,
+            sector: known.sector,
+            silence: Silence::NONE,
+            standing: Standing::AtAddress,
+        }
     }
 
     /// The person's position in the code list of `gender_plus`; gender X is assigned by the token's last bit.

@@ -6,8 +6,8 @@
 use std::ops::Range;
 use std::sync::Arc;
 
-use arrow::array::{ArrayRef, UInt16Array, UInt32Array, UInt64Array};
-use arrow::datatypes::{DataType, UInt16Type, UInt32Type, UInt64Type};
+use arrow::array::{ArrayRef, UInt32Array, UInt64Array};
+use arrow::datatypes::{DataType, UInt32Type, UInt64Type};
 use error::Result;
 use vault::shelf::Shelf;
 use vault::table::{Table, TableWriter};
@@ -16,11 +16,12 @@ use super::blocks::{BATCH, Block, Rows};
 use super::derived_row::time;
 use super::scan::VaultFile;
 use super::settings::Settings;
+use super::silence::Silence;
 use super::sorted_rows::{RowCursor, column};
 use super::terms::Term;
 
 const COLUMNS: [(&str, DataType); 3] =
-    [("person", DataType::UInt32), ("row", DataType::UInt64), ("unseen", DataType::UInt16)];
+    [("person", DataType::UInt32), ("row", DataType::UInt64), ("silence", DataType::UInt64)];
 
 /// 64 bytes for a person and day: several times what a table takes.
 pub const BYTES_MAX: u64 = 64;
@@ -103,25 +104,30 @@ pub struct Reader<'file> {
 }
 
 impl Reader<'_> {
-    /// Replaces `list` by the rows of a block, and `unseen` by that of each person with a row.
+    /// Replaces `list` by the rows of a block, and `silences` by that of each person with a row.
     ///
     /// # Errors
     /// `F04` when a table is damaged.
-    pub fn read(&mut self, block: &Block, list: &mut Rows, unseen: &mut Vec<u16>) -> Result<()> {
+    pub fn read(
+        &mut self,
+        block: &Block,
+        list: &mut Rows,
+        silences: &mut Vec<Silence>,
+    ) -> Result<()> {
         let (people, all) = (block.people.len(), &mut self.rows);
         let end = block.first.saturating_add(people.try_into().unwrap_or(u32::MAX));
         all.clear();
-        unseen.clear();
-        unseen.resize(people, 0);
+        silences.clear();
+        silences.resize(people, Silence::NONE);
         for day in &mut self.days {
             day.take(&(block.first..end), |batch, own| {
                 let persons = column::<UInt32Type>(batch, "person")?;
                 let rows = column::<UInt64Type>(batch, "row")?;
-                let lost = column::<UInt16Type>(batch, "unseen")?;
+                let packed = column::<UInt64Type>(batch, "silence")?;
                 for row in own {
                     let at = usize::try_from(persons[row] - block.first).unwrap_or_default();
                     all.push((at, rows[row]));
-                    unseen[at] = lost[row];
+                    silences[at] = Silence::unpack(packed[row]);
                 }
                 Ok(())
             })?;
@@ -136,22 +142,22 @@ pub struct Writer(Vec<(usize, TableWriter)>);
 
 impl Writer {
     /// Appends the rows of a block.
-    pub fn write(&mut self, block: &Block, list: &Rows, unseen: &[u16]) {
-        let mut days: [(Vec<u32>, Vec<u64>, Vec<u16>); 32] = Default::default();
-        for (at, (person, &unseen)) in (block.first..).zip(unseen).enumerate() {
+    pub fn write(&mut self, block: &Block, list: &Rows, silences: &[Silence]) {
+        let mut days: [(Vec<u32>, Vec<u64>, Vec<u64>); 32] = Default::default();
+        for (at, (person, silence)) in (block.first..).zip(silences).enumerate() {
             for &row in list.of(at) {
                 let day = &mut days[time(row).0];
                 day.0.push(person);
                 day.1.push(row);
-                day.2.push(unseen);
+                day.2.push(silence.pack());
             }
         }
         self.0.retain_mut(|(day, table)| {
-            let (persons, rows, unseen) = std::mem::take(&mut days[*day]);
+            let (persons, rows, silences) = std::mem::take(&mut days[*day]);
             let columns: Vec<ArrayRef> = vec![
                 Arc::new(UInt32Array::from(persons)),
                 Arc::new(UInt64Array::from(rows)),
-                Arc::new(UInt16Array::from(unseen)),
+                Arc::new(UInt64Array::from(silences)),
             ];
             table.write(columns).is_ok()
         });

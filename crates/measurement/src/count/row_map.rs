@@ -192,7 +192,10 @@ pub fn amount(row: u64, measure: Measure) -> u64 {
 /// Whether the rows of a plan are read in detail.
 #[must_use]
 pub fn in_detail(plan: &PrivatePlan) -> bool {
-    let is_dated = plan.families.iter().any(|it| it.rows.contains(&Dimension::Day));
+    let is_dated = plan.families.iter().any(|it| {
+        it.rows.contains(&Dimension::Day)
+            || plan.view == View::Presence && it.rows.contains(&Dimension::Daypart)
+    });
     let is_plain = |it: &Family| {
         matches!(it.rows[..], [only] if !only.is_of_lists())
             && !it.marginals.iter().any(Marginal::has_amounts)

@@ -80,7 +80,7 @@ pub struct Feed {
     pub crossing: Option<Crossing>,
     /// The joint filter, unless the crossing applies it.
     pub joint: Option<Joint>,
-    /// Whether a person's night home takes the place of the address.
+    /// Whether a person's night home takes the place of a missing address.
     pub reads_night_homes: bool,
     /// The total that a person must have, if it is of a cohort for which one row is not enough.
     pub total: Option<(PersonTotal, Ranges)>,

@@ -16,6 +16,7 @@ use error::{Code, Error, Result};
 use planning::plan::{Family, PrivatePlan};
 use privacy::{BoundingKey, CellLimit, NormClass, PartSums, keep};
 use publication::amounts::PersonTotal;
+use publication::customers::CustomerKind;
 use publication::dimension::Dimension;
 use publication::{Measure, View};
 use serde::{Deserialize, Serialize};
@@ -42,6 +43,8 @@ pub struct TallySpec {
     sites: usize,
     /// The home region of a person, and how many regions there are.
     regions: (Vec<Term>, u64),
+    /// The same of districts, if their customers are counted by kind.
+    districts: Option<(Vec<Term>, u64)>,
     families: Vec<FamilySpec>,
     weighting: Option<Weighting>,
 }
@@ -83,7 +86,12 @@ impl TallySpec {
         let sites = plan.codes.list(Dimension::Site).positions().len();
         let regions = Term::by(plan, &[Dimension::Region])?;
         let weighting = Weighting::of(plan.view, Constants::PRIOR);
-        Ok(Self { people, attributes, sites, regions, families, weighting })
+        let districts = plan
+            .properties()
+            .is_base_of_weights
+            .then(|| Term::by(plan, &[Dimension::District]))
+            .transpose()?;
+        Ok(Self { people, attributes, sites, regions, districts, families, weighting })
     }
 
     /// The same, with other constants for the weights of its view.
@@ -146,7 +154,24 @@ impl TallySpec {
             visibility_by_region: vec![PartSums::default(); it.visits_cap.map_or(0, |_| regions)],
             ..QualityCounts::default()
         });
-        Ok(Counters { tables, quality: quality.collect() })
+        let mut quality: Vec<QualityCounts> = quality.collect();
+        if let Some((first, (_, districts))) = quality.first_mut().zip(self.districts.as_ref()) {
+            let districts = usize::try_from(*districts).unwrap_or_default();
+            first.kinds_by_district = vec![0; districts * CustomerKind::ALL.len()];
+        }
+        Ok(Counters { tables, quality })
+    }
+
+    /// The position of a person among the customers by district and kind, if these are counted.
+    fn district_and_kind(&self, person: Person, in_frame: bool) -> Option<usize> {
+        let (terms, _) = self.districts.as_ref()?;
+        let district =
+            usize::try_from(Term::cell(terms, |dimension| person.stored(dimension))?).ok()?;
+        let kind = CustomerKind::new(person.standing, in_frame);
+        Some(
+            district * CustomerKind::ALL.len()
+                + CustomerKind::ALL.iter().position(|other| *other == kind)?,
+        )
     }
 }
 
@@ -217,6 +242,9 @@ impl Tally {
             positions.push(position.unwrap_or_default());
         }
         self.frame.count(in_frame);
+        if let Some(group) = self.spec.district_and_kind(person, in_frame) {
+            self.counters.quality[0].kinds_by_district[group] += 1;
+        }
         if !in_frame {
             return self.positions.iter_mut().for_each(|it| it.truncate(self.waiting.people.len()));
         }

@@ -15,6 +15,7 @@ use reference::{Geography, Site, SiteList};
 use tempfile::TempDir;
 
 mod bands;
+mod budgets;
 mod clipped;
 mod headcounts;
 mod questions;

@@ -10,7 +10,8 @@ use super::counters::{Counters, Counts};
 use super::derived_row::{DerivedRow, bits, take};
 use super::layout::place;
 use super::month::Lived;
-use super::weighting::{Constants, GROUPS, UNSEEN_UNITS, group, unseen, whole};
+use super::silence::{Silence, Trace};
+use super::weighting::{Constants, GROUPS, TRIP_GROUPS, group, in_rows, whole};
 use vault::stay::SPELLS_MAX;
 
 /// The units of a coordinate in one.
@@ -21,6 +22,10 @@ const SPELLS_MIN: f64 = 5.0;
 
 /// The trips a day that count as one in the vector of density, so that its coordinates are of one size.
 const TRIPS_SCALE: f64 = 4.0;
+
+/// 85 %: on real diaries, thinning shows only so much of the constants that give the true trips. Half of a busy phone's
+/// spells are spread more evenly than a quiet phone's.
+const SHOWN_BY_THINNING: u64 = 85;
 
 /// The norms of the two vectors, in units; about one well-seen person in a hundred has more.
 pub const NORMS: [u32; 2] = [2 * UNITS, 2 * UNITS];
@@ -52,16 +57,43 @@ impl Thinning<i64> {
     }
 }
 
-/// The rows of each group, and what the prior weights add to them; trips under 2 km are mostly missed, and left out.
-fn by_group([trips, stays]: [&[u64]; 2], spells: f64) -> [[f64; 2]; GROUPS] {
-    let unseen = f64::from(unseen(spells)) / f64::from(UNSEEN_UNITS);
-    let trips = trips.iter().filter(|it| take(**it, &bits(Dimension::DistanceBand)) > 0);
-    let groups = trips.map(|it| group(*it, true)).chain(stays.iter().map(|it| group(*it, false)));
-    let mut all = [[0.0; 2]; GROUPS];
-    for own in groups.flatten() {
-        all[own] = [all[own][0] + 1.0, all[own][1] + Constants::PRIOR.get(own) * unseen];
+/// One person's rows of a group, and what weights add to them.
+#[derive(Clone, Copy, Default)]
+struct Group {
+    found: f64,
+    on_silent_days: f64,
+    by_prior_constant: f64,
+}
+
+impl Group {
+    fn added(self) -> f64 {
+        self.on_silent_days + self.by_prior_constant
     }
-    all
+}
+
+/// Trips under 2 km are mostly missed, and left out. The others are weighted with a percentage of their constants.
+fn by_group(
+    [trips, stays]: [&[u64]; 2],
+    silence: Silence,
+    percent_of_trips: u64,
+) -> [Group; GROUPS] {
+    let trips = trips.iter().filter(|trip| take(**trip, &bits(Dimension::DistanceBand)) > 0);
+    let mut groups = [Group::default(); GROUPS];
+    for (row, is_trip) in
+        trips.map(|trip| (*trip, true)).chain(stays.iter().map(|stay| (*stay, false)))
+    {
+        let Some(position) = group(row, is_trip) else { continue };
+        let (group, trace) = (&mut groups[position], Trace::of(row, is_trip));
+        group.found += 1.0;
+        let prior = Constants::PRIOR.hundredths(position)
+            * if is_trip { percent_of_trips } else { 100 }
+            / 100;
+        let [on_silent_days, in_all] =
+            [0, prior].map(|constant| in_rows(silence.added(trace, constant)));
+        group.on_silent_days += on_silent_days;
+        group.by_prior_constant += in_all - on_silent_days;
+    }
+    groups
 }
 
 /// The two clipped vectors of a person, one after the other; none for somebody who was not seen.
@@ -70,17 +102,21 @@ pub(super) fn vectors(month: &mut Lived<'_>) -> Option<impl Iterator<Item = i32>
     if seen.days == 0 {
         return None;
     }
-    let (all, filled) = (by_group(rows, seen.spells), f64::from(seen.days));
-    let trips =
-        |at: usize| all[..super::weighting::TRIP_GROUPS].iter().map(|it| it[at]).sum::<f64>();
-    let [found, added] = [0, 1].map(|it| trips(it) / filled / TRIPS_SCALE);
+    let (all, filled) = (by_group(rows, seen.silence, 100), f64::from(seen.days));
+    let trips = |part: fn(Group) -> f64| {
+        all[..TRIP_GROUPS].iter().copied().map(part).sum::<f64>() / filled / TRIPS_SCALE
+    };
+    let (found, added) = (trips(|group| group.found), trips(Group::added));
     let density = [1.0, seen.spells / f64::from(SPELLS_MAX), found, added];
     let mut losses = [0.0; 2 * GROUPS];
     if seen.spells >= SPELLS_MIN && !seen.lacks_spells {
+        let all = by_group(rows, seen.silence, SHOWN_BY_THINNING);
         let (rows, thinned) = month.trips_and_stays(true);
-        for (at, (all, half)) in all.iter().zip(by_group(rows, thinned.spells)).enumerate() {
-            losses[at] = (all[0] + all[1] - half[0] - half[1]) / filled;
-            losses[GROUPS + at] = (half[1] - all[1]) / filled;
+        for (at, (all, half)) in
+            all.iter().zip(by_group(rows, thinned.silence, SHOWN_BY_THINNING)).enumerate()
+        {
+            losses[at] = (all.found + all.added() - half.found - half.added()) / filled;
+            losses[GROUPS + at] = (half.by_prior_constant - all.by_prior_constant) / filled;
         }
     }
     let units = |it: f64| whole(it * f64::from(UNITS));

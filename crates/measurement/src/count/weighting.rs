@@ -1,7 +1,9 @@
 //! Weights of stays and trips: a row that was found also stands for those that its person's silences hide.
 //!
-//! A row weighs 1 + c·u. The constant c is that of the row's group, and is public when people are counted; u falls with
-//! the person's spells a day. Weights change amounts before they are bounded, and never who is in a cell.
+//! What it stands for follows from its [`Trace`]. A glimpse weighs 1 + c·u: the constant c is that of the row's group, and
+//! is public when people are counted; u falls with the person's spells a day. Beyond that, a row stands only for its share of
+//! the person's own silent days (`silence`).
+//! Weights change amounts before they are bounded, and never who is in a cell.
 //! Proof: tally.md. Source: products §10.
 
 use publication::dimension::Dimension;
@@ -10,15 +12,12 @@ use publication::{Calibration, Measure, View};
 use reference::coin;
 use serde::{Deserialize, Serialize};
 
-use super::derived_row::{HOME_WORK, PASSER, bits, take};
+use super::derived_row::{NO_HOUR, PASSER, RESIDENT, bits, take};
 use super::person::Person;
-use vault::stay::SPELLS_MAX;
+use super::silence::{Silence, Trace};
 
 /// The groups of trips: by daypart those under 10 km, and then the longer ones.
 pub const TRIP_GROUPS: usize = 10;
-
-/// The daypart from 06:00 to 10:00, whose groups have all commutes.
-const MORNING: u8 = 1;
 
 /// Those and the groups of stays, by length.
 pub const GROUPS: usize = TRIP_GROUPS + 6;
@@ -27,22 +26,23 @@ pub const GROUPS: usize = TRIP_GROUPS + 6;
 pub const UNSEEN_UNITS: u16 = 4_096;
 
 /// The units of c in one.
-const CONSTANT_UNITS: u16 = 100;
+pub(super) const CONSTANT_UNITS: u16 = 100;
 
 /// The units of a weight in one: those of u times those of c.
 pub const WEIGHT_UNITS: u64 = 409_600;
 
-/// No constant is above 20.
-const CONSTANT_MAX: f64 = 20.0;
+/// No constant is above 50.
+const CONSTANT_MAX: f64 = 50.0;
 
 /// The constant of each group, in hundredths.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Constants([u16; GROUPS]);
 
 impl Constants {
-    /// What thinning measured on real travel diaries (docs/place-accuracy.md); a calibration starts from them.
-    pub const PRIOR: Self =
-        Self([210, 310, 760, 520, 200, 120, 130, 400, 240, 70, 1_290, 1_810, 1_080, 340, 80, 20]);
+    /// Those that give the true totals of real travel diaries (docs/place-accuracy.md); a calibration starts from them.
+    pub const PRIOR: Self = Self([
+        2_200, 420, 1_000, 720, 150, 2_900, 120, 580, 340, 60, 3_100, 2_350, 1_250, 440, 350, 350,
+    ]);
 
     /// Those of a published calibration.
     #[must_use]
@@ -57,6 +57,11 @@ impl Constants {
         f64::from(self.0[group]) / f64::from(CONSTANT_UNITS)
     }
 
+    /// The same in hundredths.
+    pub(crate) fn hundredths(&self, group: usize) -> u64 {
+        self.0[group].into()
+    }
+
     /// The nearest constant that there can be.
     #[must_use]
     pub fn nearest(constant: f64) -> f64 {
@@ -69,40 +74,40 @@ impl Constants {
     }
 }
 
-/// u = 1/n − 1/30 of somebody with n spells a day, taken as a half at least; in its units.
-#[must_use]
-pub fn unseen(spells: f64) -> u16 {
-    let own = 1.0 / spells.max(0.5) - 1.0 / f64::from(SPELLS_MAX);
-    u16::try_from(whole(own * f64::from(UNSEEN_UNITS))).unwrap_or_default()
-}
-
 /// The nearest integer.
 #[expect(clippy::as_conversions, clippy::cast_possible_truncation, reason = "it saturates")]
 pub(crate) fn whole(value: f64) -> i32 {
     value.round() as i32
 }
 
-/// The group of a packed trip or stay; a pass has none.
+/// The group of a packed trip or stay; a pass has none, and nor has a morning at home.
 #[must_use]
 #[inline]
 pub fn group(row: u64, is_trip: bool) -> Option<usize> {
     let of = |dimension| take(row, &bits(dimension));
     if is_trip {
         let daypart = DAYPARTS.of(u32::try_from(of(Dimension::Hour)).ok()?.into())?;
-        // A commute is missed with its whole working day, so the way back weighs what the way there does.
-        let daypart =
-            if of(Dimension::Purpose) == usize::from(HOME_WORK) { MORNING } else { daypart };
         Some(usize::from(daypart) + usize::from(of(Dimension::DistanceBand) >= 2) * TRIP_GROUPS / 2)
     } else {
         let own = TRIP_GROUPS + of(Dimension::Dwell);
-        (of(Dimension::Segment) != usize::from(PASSER) && own < GROUPS).then_some(own)
+        // A day begins at home whether or not the phone is seen.
+        let was_at_home = of(Dimension::Segment) == usize::from(RESIDENT)
+            && of(Dimension::Hour) == usize::from(NO_HOUR);
+        (of(Dimension::Segment) != usize::from(PASSER) && !was_at_home && own < GROUPS)
+            .then_some(own)
     }
 }
 
-/// What a trip of somebody with so many spells a day weighs before any calibration.
-pub fn prior_weight_of_trip(trip: u64, spells: f64) -> f64 {
-    let constant = group(trip, true).map_or(0.0, |group| Constants::PRIOR.get(group));
-    1.0 + constant * f64::from(unseen(spells)) / f64::from(UNSEEN_UNITS)
+/// What a trip weighs before any calibration.
+pub fn prior_weight_of_trip(trip: u64, silence: Silence) -> f64 {
+    in_rows(Weighting { constants: Constants::PRIOR, of_trips: true }.weight(silence, trip))
+}
+
+/// A weight in its units, as so many rows.
+pub fn in_rows(weight: u64) -> f64 {
+    f64::from(u32::try_from(weight).unwrap_or(u32::MAX))
+        / f64::from(UNSEEN_UNITS)
+        / f64::from(CONSTANT_UNITS)
 }
 
 /// How the rows of a view are weighted.
@@ -121,9 +126,11 @@ impl Weighting {
 
     /// The weight of a person's row, in its units.
     #[inline]
-    pub fn weight(&self, person: Person, row: u64) -> u64 {
-        let constant = group(row, self.of_trips).map_or(0, |it| self.constants.0[it]);
-        WEIGHT_UNITS + u64::from(constant) * u64::from(person.unseen)
+    pub fn weight(&self, silence: Silence, row: u64) -> u64 {
+        let added = |group: usize| {
+            silence.added(Trace::of(row, self.of_trips), self.constants.hundredths(group))
+        };
+        WEIGHT_UNITS + group(row, self.of_trips).map_or(0, added)
     }
 
     /// Whether weights raise a measure: rows, and the lengths of trips. The stays that were found fill the day already.

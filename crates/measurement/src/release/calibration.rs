@@ -74,7 +74,11 @@ fn measure(
     let of_density = rho.nano() / 4;
     let (losses, noise) = draw(&exact.losses, NORMS[0], rho.nano() - of_density)?;
     let (density, sigma) = draw(&exact.density, NORMS[1], of_density)?;
-    let (scale, trips) = fitted(&losses, noise, 0..TRIP_GROUPS);
+    let (scale, mut trips) = fitted(&losses, noise, 0..TRIP_GROUPS);
+    // A night trip is found by a habit over all days, so what half of the spells lose says little about its constant.
+    for night in [0, TRIP_GROUPS / 2] {
+        trips[night] = Constants::PRIOR.get(night);
+    }
     Ok(Calibration {
         period: plan.period.to_string(),
         days,

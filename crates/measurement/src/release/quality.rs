@@ -8,7 +8,7 @@
 use privacy::{CellLimit, Clipping, Entropy, HistogramBin, NoisyParts, PartSums, Rescaling, Rho};
 use publication::dimension::Dimension;
 
-use super::no_randomness;
+use super::{customer_kinds, no_randomness};
 use crate::count::QualityCounts;
 use error::Result;
 use planning::plan::{Family, Marginal, PrivatePlan};
@@ -42,7 +42,7 @@ pub struct Bounding {
 }
 
 /// Draws the figures of each family, in plan order. If consent was counted, further entries follow with it as their
-/// coverage: one of everybody, and one of each age band.
+/// coverage: one of everybody, and one of each age band. A last one may have the kinds of customer in the place of regions.
 ///
 /// # Errors
 /// A fault when the system's generator fails.
@@ -52,7 +52,7 @@ pub(super) fn figures(
     entropy: &mut dyn Entropy,
 ) -> Result<Vec<Option<Quality>>> {
     let mut figures = Vec::with_capacity(plan.families.len());
-    let mut consent = Vec::new();
+    let (mut consent, mut kinds) = (Vec::new(), Vec::new());
     for (at, family) in plan.families.iter().enumerate() {
         let Some(own) = &family.quality else {
             figures.push(None);
@@ -82,6 +82,29 @@ pub(super) fn figures(
             }
             _ => None,
         };
+        // The kinds of customer take two thirds of the frame's price.
+        let mut frame_rho = own.frame_rho;
+        if !counts.kinds_by_district.is_empty() {
+            frame_rho = third(own.frame_rho);
+            let of_kinds = frame_rho.and_then(|part| own.frame_rho?.checked_sub(part));
+            if let Some((rho, total)) = of_kinds.zip(total.as_ref()) {
+                let noisy = plan.share(CellLimit::ONE, rho)?.release_groups(
+                    total,
+                    &counts.kinds_by_district,
+                    entropy,
+                );
+                let is_local =
+                    |key: &Dimension| matches!(key, Dimension::District | Dimension::Sector);
+                let names_districts =
+                    family.marginals.iter().flat_map(|table| &table.by).any(is_local);
+                let districts = plan.codes.list(Dimension::District).labels();
+                kinds = customer_kinds::shares(
+                    &noisy.map_err(no_randomness)?,
+                    districts,
+                    names_districts,
+                );
+            }
+        }
         let mut share = |cap: CellLimit, rho: Option<Rho>, sums: PartSums| {
             let Some(rho) = rho else { return Ok(None) };
             let share = plan.share(cap, rho)?;
@@ -90,8 +113,7 @@ pub(super) fn figures(
         let regions = plan.codes.list(Dimension::Region).labels();
         let (of_all, of_regions) = split(own.visibility_rho, regions.len());
         let coverage = share(CellLimit::ONE, own.coverage_rho, counts.coverage)?;
-        let of_frame =
-            if counts.consent_by_age.is_empty() { own.frame_rho } else { third(own.frame_rho) };
+        let of_frame = if counts.consent_by_age.is_empty() { frame_rho } else { third(frame_rho) };
         let frame = share(CellLimit::ONE, of_frame, counts.frame)?;
         if let Some((unknown_age, bands)) = counts.consent_by_age.split_last() {
             let mut everybody = *unknown_age;
@@ -111,15 +133,17 @@ pub(super) fn figures(
         }
         figures.push(Some(Quality { bounding, coverage, frame, visibility, visibility_by_region }));
     }
-    figures.extend(consent.into_iter().map(|coverage| {
+    let further = |coverage, visibility_by_region| {
         Some(Quality {
             bounding: None,
             coverage,
             frame: None,
             visibility: None,
-            visibility_by_region: Vec::new(),
+            visibility_by_region,
         })
-    }));
+    };
+    figures.extend(consent.into_iter().map(|coverage| further(coverage, Vec::new())));
+    figures.extend((!kinds.is_empty()).then(|| further(None, kinds)));
     Ok(figures)
 }
 

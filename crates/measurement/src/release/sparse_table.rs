@@ -11,15 +11,40 @@ use planning::plan::untied;
 /// Whether each table is kept in the lattice; non-nested tables are not.
 pub(super) fn kept(index: &CellIndex<'_>, tables: &[Table]) -> Vec<bool> {
     let mut kept: Vec<bool> = index.tables.iter().map(|it| !it.0.is_non_nested(it.1)).collect();
-    while let Some(fewer) = without_sparsest(index, tables, &kept) {
+    while let Some(fewer) = without_sparsest(index, tables, &kept, |shown, all| 2 * shown < all) {
         kept = fewer;
     }
     kept
 }
 
-/// Drops the first crossed table that shows fewer than half of its cells where their sums are shown, if the
+/// The `kept` tables without one more that is crossed and has any hidden cell.
+pub(super) fn without_a_crossed(
+    index: &CellIndex<'_>,
+    tables: &[Table],
+    kept: &[bool],
+) -> Option<Vec<bool>> {
+    without_sparsest(index, tables, kept, |shown, all| shown < all)
+}
+
+/// The people of all cells of some tables.
+pub(super) fn people(tables: &[Table]) -> u64 {
+    tables.iter().flat_map(|table| &table.cells).map(|(_, people)| people).sum()
+}
+
+/// Whether suppression took over a fifth of the people of any table that is not left out.
+pub(super) fn lost_much(drawn: &[Table], published: &[Table]) -> bool {
+    let mut tables = drawn.chunks(1).zip(published.chunks(1));
+    tables.any(|(before, after)| !after[0].is_left_out && 5 * people(after) < 4 * people(before))
+}
+
+/// Drops the first crossed table that `is_sparse` by the cells that it shows, of all whose sums are shown, if the
 /// others can be protected without it.
-fn without_sparsest(index: &CellIndex<'_>, tables: &[Table], kept: &[bool]) -> Option<Vec<bool>> {
+fn without_sparsest(
+    index: &CellIndex<'_>,
+    tables: &[Table],
+    kept: &[bool],
+    is_sparse: fn(usize, usize) -> bool,
+) -> Option<Vec<bool>> {
     let places: Vec<usize> = (0..kept.len()).filter(|it| kept[*it]).collect();
     let partitions = index.only(&index.plan.only(kept), kept).partitions();
     (0..places.len()).find_map(|at| {
@@ -33,7 +58,7 @@ fn without_sparsest(index: &CellIndex<'_>, tables: &[Table], kept: &[bool]) -> O
         }
         let mut without = kept.to_vec();
         without[places[at]] = false;
-        let sparse = wholes > 1 && 2 * some < all;
+        let sparse = wholes > 1 && is_sparse(some, all);
         (sparse && untied(&index.plan.only(&without).families).is_none()).then_some(without)
     })
 }

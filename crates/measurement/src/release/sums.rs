@@ -11,17 +11,21 @@ use std::collections::BTreeMap;
 use error::Code;
 use privacy::derived::{least_of_many, sum_is_of_many};
 use privacy::{
-    AmountBound, ClippedSum, Entropy, NoisySum, RelativeWeight, Rho, SUM_BITS, WeightedSum,
-    WeightedSumError,
+    AmountBound, CellLimit, ClampedSum, ClippedSum, Entropy, NoisySum, RelativeWeight, Rho,
+    SUM_BITS, WeightedSum, WeightedSumError,
 };
-use publication::Measure;
 use publication::dimension::Dimension;
+use publication::{Measure, View};
 
 use super::heads::units_of_head;
 use super::{Table, no_randomness};
 use crate::count::Bounded;
+use crate::count::headcount::UNSEEN_COMMUTERS_MAX;
+use crate::count::weighting::whole;
 use error::{Error, Result};
 use planning::plan::{Family, Marginal, Opened, PrivatePlan, Sum};
+
+const Z95: f64 = 1.96;
 
 /// The gates of one table that opened, by cell.
 pub(super) type Gates = BTreeMap<u64, Opened>;
@@ -69,7 +73,13 @@ pub(super) fn draw(
 ) -> Result<()> {
     replace_each(plan, tables, gates, counts, |of| {
         let noise = of.noise(entropy)?;
-        if of.sum.cap.is_some() { of.capped(&noise, entropy) } else { of.clipped(noise, entropy) }
+        if of.is_by_one_factor() {
+            of.by_one_factor(&noise, entropy)
+        } else if of.sum.cap.is_some() {
+            of.capped(&noise, entropy)
+        } else {
+            of.clipped(noise, entropy)
+        }
     })
 }
 
@@ -115,7 +125,8 @@ impl Of<'_> {
     fn noise(&self, entropy: &mut dyn Entropy) -> Result<Summed> {
         let measure = self.sum.measure;
         let mut noise = Summed { measure, sigma: 0.0, bound: None, values: vec![], edges: vec![] };
-        if let Some(cap) = self.sum.cap {
+        if let Some(cap) = self.is_by_one_factor().then_some(UNSEEN_COMMUTERS_MAX).or(self.sum.cap)
+        {
             noise.sigma =
                 self.plan.capped_sum(self.family, self.marginal, (cap, self.capped_rho()))?.sigma();
         } else if let Some((first, _)) = self.table.cells.first() {
@@ -123,7 +134,14 @@ impl Of<'_> {
                 return Ok(measured.clone());
             }
             let people: Vec<u64> = self.counts.by_class(self.which, self.counts.len()).collect();
-            let paid = self.plan.clipped_sum(self.marginal, self.sum)?;
+            let mut paid = self.plan.clipped_sum(self.marginal, self.sum)?;
+            if self.plan.is_question() && self.plan.view.is_weighted() && measure == Measure::Rows {
+                // A few seldom seen people weigh much, and would else hide the sums of the night.
+                let people = || self.table.cells.iter().map(|(_, people)| float(*people));
+                paid = paid.with_smallest_share(
+                    people().fold(f64::INFINITY, f64::min) / people().sum::<f64>(),
+                );
+            }
             let bound =
                 paid.bound(self.gate(*first)?.gate(), &people, self.typical_share(), entropy);
             let bound = bound.map_err(no_randomness)?;
@@ -132,6 +150,47 @@ impl Of<'_> {
             noise.bound = Some(bound);
         }
         Ok(noise)
+    }
+
+    /// Whether it is the headcount of commuters, each of whom is in one cell.
+    fn is_by_one_factor(&self) -> bool {
+        self.plan.view == View::Routine && !self.plan.is_question() && self.sum.cap.is_none()
+    }
+
+    /// Commuters are missed alike everywhere, so the unseen ones of all published cells are drawn as one sum.
+    ///
+    /// If 8,000 were seen and stand for 400 more, a cell of 1,000 people has 1,050 commuters.
+    fn by_one_factor(&self, noise: &Summed, entropy: &mut dyn Entropy) -> Result<Summed> {
+        let Some((first, _)) = self.table.cells.first() else { return Ok(noise.clone()) };
+        let unseen = self.table.cells.iter().map(|(cell, _)| {
+            let cell = usize::try_from(*cell).unwrap_or(usize::MAX);
+            self.counts
+                .by_class(self.which, cell)
+                .sum::<u64>()
+                .saturating_sub(self.counts.at(cell).people())
+        });
+        let mechanism = ClampedSum::new(UNSEEN_COMMUTERS_MAX, CellLimit::ONE, self.capped_rho())
+            .map_err(|cause| not_drawn(cause.into()))?;
+        let unseen = mechanism
+            .release_beside(self.gate(*first)?.gate(), unseen.sum::<u64>().into(), entropy)
+            .map_err(no_randomness)?;
+        let seen = float(self.table.cells.iter().map(|(_, people)| people).sum());
+        let (measured, error) =
+            (float(unseen.try_into().unwrap_or_default()) / seen, mechanism.sigma() / seen);
+        // As much less as it may be noise.
+        let factor = 1.0 + measured.powi(3) / (measured.powi(2) + error.powi(2));
+        let whole = |people: f64| u64::try_from(whole(people)).unwrap_or_default();
+        let figures = self.table.figures.iter().map(|figure| {
+            let people = float(figure.people);
+            let reach = |end: u64| (factor * (float(end) - people)).hypot(Z95 * error * people);
+            let low = whole(factor * people - reach(figure.interval.low)).max(figure.interval.low);
+            (
+                whole(factor * people),
+                Some((low, whole(factor * people + reach(figure.interval.high)))),
+            )
+        });
+        let (values, edges) = figures.unzip();
+        Ok(Summed { values, edges, ..*noise })
     }
 
     /// What a capped sum uses of its price. One head adds its cap at most.
@@ -187,7 +246,6 @@ impl Of<'_> {
     /// The share of a typical person's cell. Hours of activity and countries are not distributed like sites, so their
     /// published people say it; a bound for a cell of another size would hide the sums or widen their intervals.
     fn typical_share(&self) -> f64 {
-        let float = |it: u64| u32::try_from(it).map_or(f64::INFINITY, f64::from);
         if self.plan.is_question() {
             // Conditions may empty most of its cells. A bound for 200 small ones would halve the sum of the only large one.
             return ClippedSum::typical_share(float(
@@ -231,6 +289,10 @@ impl Of<'_> {
         let (values, edges) = self.table.cells.iter().map(figure).unzip();
         Ok(Summed { values, edges, ..noise })
     }
+}
+
+fn float(count: u64) -> f64 {
+    u32::try_from(count).map_or(f64::INFINITY, f64::from)
 }
 
 /// Why no sum was drawn for clipped people whose cell passed its gate.

@@ -95,35 +95,66 @@ pub(super) fn tables(
     if let Some(Untied { what, .. }) = untied(&plan.families) {
         return Err(Error::fault(Code::F03, format!("a plan that no policy allows: {what}")));
     }
+    let index = CellIndex::new(plan);
+    let mut kept = sparse_table::kept(&index, tables);
+    // A remainder is drawn once, so a plan that pays for one has one attempt. A policy of the older rule keeps its cells too.
+    let may_retry = plan.remainders().next().is_none()
+        && plan.rules.subtraction == Subtraction::RangeOrNoise
+        && sparse_table::without_a_crossed(&index, tables, &kept).is_some();
+    let drawn = if may_retry { tables.to_vec() } else { Vec::new() };
+    let mut outcome = keeping(&kept, &index, tables, counts, entropy)?;
+    // Which table costs the others their cells shows only afterwards. Without this, less noise could publish less.
+    while may_retry
+        && sparse_table::lost_much(&drawn, tables)
+        && let Some(fewer) = sparse_table::without_a_crossed(&index, &drawn, &kept)
+    {
+        kept = fewer;
+        let mut attempt = drawn.clone();
+        let other = keeping(&kept, &index, &mut attempt, counts, entropy)?;
+        if sparse_table::people(&attempt) > sparse_table::people(tables) {
+            tables.swap_with_slice(&mut attempt);
+            outcome = other;
+        }
+    }
+    Ok(Outcome { left_alone: beside_pools.or(outcome.left_alone), ..outcome })
+}
+
+/// The same with only the `kept` tables in the lattice; the other nested ones are left out.
+fn keeping(
+    kept: &[bool],
+    index: &CellIndex<'_>,
+    tables: &mut [Table],
+    counts: &[Bounded],
+    entropy: &mut dyn Entropy,
+) -> Result<Outcome> {
     let cells = |tables: &[Table]| tables.iter().map(|it| it.cells.len()).sum::<usize>();
-    let (before, index) = (cells(tables), CellIndex::new(plan));
-    let kept = sparse_table::kept(&index, tables);
-    for ((table, kept), (family, it)) in tables.iter_mut().zip(&kept).zip(&index.tables) {
+    let (before, plan) = (cells(tables), index.plan);
+    for ((table, kept), (family, it)) in tables.iter_mut().zip(kept).zip(&index.tables) {
         if !kept && !family.is_non_nested(it) {
             table.cells.clear();
             table.is_left_out = true;
         }
     }
-    let nested = plan.only(&kept);
-    let nested = index.only(&nested, &kept);
+    let nested = plan.only(kept);
+    let nested = index.only(&nested, kept);
     let is_audited = plan.rules.subtraction == Subtraction::RangeOrNoise;
     let mut partitions = nested.partitions();
-    partitions.extend(is_audited.then(|| beside(&index, &kept)).into_iter().flatten());
+    partitions.extend(is_audited.then(|| beside(index, kept)).into_iter().flatten());
     let sums = index.sums(&partitions, tables);
     let others = plan.remainders().map(|(family, it)| plan.remainder_mechanism(family, it));
     let others = others.map(|it| Ok(Table::drawn(it?, Vec::new())));
     let mut others = others.collect::<Result<Vec<Table>>>()?;
 
-    let all = Drawn::new(&index, tables, None);
+    let all = Drawn::new(index, tables, None);
     let answers = sums.cells.iter().map(|it| all.people(*it)).collect();
     let mut passed = Passed { sums: &sums, answers, measured: Vec::new() };
-    passed.measure((&index, &kept), &others, counts, entropy)?;
+    passed.measure((index, kept), &others, counts, entropy)?;
     let noise: BTreeMap<usize, f64> =
         passed.measured.iter().map(|it| (it.sum, it.variance)).collect();
     let first = left_alone::variances(&all, &sums, &BTreeSet::new());
     let audit = is_audited.then(|| Audit::new(&sums, (&first, &noise), plan.floor)).transpose()?;
     let staying: Vec<Table> =
-        tables.iter().zip(&kept).filter(|it| *it.1).map(|it| it.0.clone()).collect();
+        tables.iter().zip(kept).filter(|it| *it.1).map(|it| it.0.clone()).collect();
     let drawn = Drawn::new(&nested, &staying, audit.as_ref());
     let guards = guards(&drawn, &sums);
     let must_go: BTreeSet<CellId> = guards.iter().flat_map(|it| it.at_once()).collect();
@@ -137,7 +168,7 @@ pub(super) fn tables(
         withdrawn.0.extend(non_nested::telling(&all, &withdrawn.0));
         withdrawn
     };
-    gone.extend(non_nested::nearly_another(&Drawn::new(&index, tables, audit.as_ref()), &gone));
+    gone.extend(non_nested::nearly_another(&Drawn::new(index, tables, audit.as_ref()), &gone));
     let left_alone = audit.as_ref().map(|it| it.least.get().sqrt()).filter(|it| it.is_finite());
 
     for (at, table) in tables.iter_mut().enumerate() {
@@ -147,7 +178,7 @@ pub(super) fn tables(
         others[it.table].cells.push((sums.all[it.sum].whole, it.people));
     }
     let suppressed = before - cells(tables) + others_gone.len();
-    Ok(Outcome { others, suppressed, left_alone: beside_pools.or(left_alone) })
+    Ok(Outcome { others, suppressed, left_alone })
 }
 
 impl Passed<'_> {

@@ -54,7 +54,7 @@ pub(super) fn plan() -> PrivatePlan {
     }
 }
 
-pub(super) fn receipt(root: &TempDir, plan: &PrivatePlan, hash: [u8; 32]) -> Receipt {
+pub(crate) fn receipt(root: &TempDir, plan: &PrivatePlan, hash: [u8; 32]) -> Receipt {
     let cost = plan.cost().unwrap();
     let request = ChargeRequest {
         strata: None,

@@ -18,7 +18,18 @@ pub(super) fn records(released: &Released) -> Vec<QualityRecord> {
         let factors: Vec<Stretch> = own.flat_map(|it| &it.1.factors).copied().collect();
         Some(record(family, measured.as_ref()?, &factors))
     });
-    records.chain(consent(released)).collect()
+    records.chain(consent(released)).chain(customer_kinds(released)).collect()
+}
+
+/// The shares of the kinds of customer. One district's is a small part of a country, so they keep eight decimals.
+fn customer_kinds(released: &Released) -> impl Iterator<Item = QualityRecord> {
+    let further = released.quality.iter().skip(released.plan.families.len()).flatten();
+    further.flat_map(|measured| &measured.visibility_by_region).filter_map(|(rows, parts)| {
+        let ShareLost { value, low, high } = parts.share_lost()?;
+        let [value, lo, hi] = [value, low, high].map(|share| (share * 1e8).round() / 1e8);
+        let coverage = Some(Share { value, lo, hi });
+        Some(QualityRecord { rows: rows.clone(), kept: 1, coverage, ..QualityRecord::default() })
+    })
 }
 
 /// The shares of customers who consented that may be printed: of everybody, and of each age band.

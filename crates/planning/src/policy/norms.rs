@@ -8,7 +8,7 @@ use publication::{Measure, View};
 
 use crate::plan::{PrivatePlan, snapshot_hours_in};
 
-/// A seldom seen commuter or visitor stands for up to about so many people.
+/// A seldom seen commuter or visitor stands for up to about so many people; in the footfall of a month, for four times as many.
 const HEAVY_WEIGHT: u64 = 4;
 
 /// The plan with the norms that so many loaded weekdays and free days allow.
@@ -34,6 +34,9 @@ pub(super) fn limited(mut plan: PrivatePlan, days: [u32; 2]) -> PrivatePlan {
                 _ if !of_non_residents => sum.most,
                 _ if is_by(Dimension::Dwell) => Some(always_there + 4 * HEAVY_WEIGHT),
                 // Few non-residents come on more days than a worker.
+                (_, Measure::AverageDay) if family.rows.len() == 1 => {
+                    Some(3 * always_there / 4 + 4 * HEAVY_WEIGHT)
+                }
                 (_, Measure::AverageDay) => Some(3 * always_there / 4 + 2 * HEAVY_WEIGHT),
                 _ if is_by(Dimension::Day) => Some(HEAVY_WEIGHT + (2 * loaded).isqrt()),
                 _ => Some(2 * HEAVY_WEIGHT),

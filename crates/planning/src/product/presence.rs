@@ -14,7 +14,10 @@ pub const PRESENCE: Product = Product {
     name: "presence",
     summary: "active phones: distinct people who used the network in a district, by hour of day, weekday or weekend",
     view: View::Presence,
-    rows: &[&[Dimension::PresentIn, Dimension::Hour, Dimension::DayType]],
+    rows: &[
+        &[Dimension::PresentIn, Dimension::Hour, Dimension::DayType],
+        &[Dimension::PresentIn, Dimension::Daypart, Dimension::DayType],
+    ],
     template: include_str!("../../templates/policy/presence.toml"),
     catalogue: include_str!("../../templates/catalogue/presence.toml"),
 };

@@ -43,7 +43,21 @@ impl ClampedSum {
     /// [`EntropyFailed`] when there is no randomness; nothing is released then.
     pub fn release(
         &self,
-        _gate: &Shown,
+        gate: &Shown,
+        sum: i128,
+        entropy: &mut dyn Entropy,
+    ) -> Result<i128, EntropyFailed> {
+        self.release_beside(gate, sum, entropy)
+    }
+
+    /// The same of one sum over all published cells of a table, given the gate of any of them.
+    ///
+    /// # Errors
+    /// As [`Self::release`].
+    #[doc(hidden)]
+    pub fn release_beside(
+        &self,
+        _gate: &dyn super::open_gate::OpenGate,
         sum: i128,
         entropy: &mut dyn Entropy,
     ) -> Result<i128, EntropyFailed> {

@@ -115,6 +115,8 @@ pub struct ClippedSum {
     loss: Option<f64>,
     /// The least variance of a sum, in squares of units of the measure, however small the bound is.
     least_variance: u64,
+    /// The share of all people in the smallest published cell, if a little loss is accepted to publish its sum.
+    smallest_share: Option<f64>,
 }
 
 /// The loss by clipping concentrates in the few cells where heavy contributors are: up to four times the overall share.
@@ -143,6 +145,9 @@ const MEASURED_TIGHT: u64 = 8;
 
 /// Amounts have a longer tail than cells, so the smallest bound may take twice the share of them.
 const OF_AMOUNTS: f64 = 2.0;
+
+/// What a bound may take of all amounts, so that a small cell gets its sum.
+const FOR_A_SMALL_CELL: f64 = 0.05;
 
 /// The norm that people are clipped to, and what that takes.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -206,7 +211,14 @@ impl ClippedSum {
         let measured = Rho::from_nano(rho.nano() / parts)?;
         let classes = DiscreteGaussian::new(Variance::of_people(CellLimit::ONE, measured)?);
         let rho = Rho::from_nano(rho.nano() - measured.nano())?;
-        let own = Self { classes, rho, last: AmountClass::holding(most), loss, least_variance: 0 };
+        let own = Self {
+            classes,
+            rho,
+            last: AmountClass::holding(most),
+            loss,
+            least_variance: 0,
+            smallest_share: None,
+        };
         own.variance(AmountClass(EDGES.len() - 1)).map(|_| own)
     }
 
@@ -215,6 +227,13 @@ impl ClippedSum {
     #[must_use]
     pub const fn with_variance_at_least(self, least_variance: u64) -> Self {
         Self { least_variance, ..self }
+    }
+
+    /// The same with a bound that may take a twentieth, if a cell with this share of the released people needs that.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn with_smallest_share(self, share: f64) -> Self {
+        Self { smallest_share: Some(share), ..self }
     }
 
     /// The share that a typical person's cell has of a table with so many cells, if these are as unlike as by Zipf's law.
@@ -266,7 +285,7 @@ impl ClippedSum {
         let heaviest =
             people.iter().rposition(|it| *it > SEEN * sigma).unwrap_or_default().max(bulk);
         let seen = || people.iter().enumerate().take(heaviest + 1 + TAIL);
-        let published = part * seen().map(|it| (it.1 - sigma).max(0.0) * amount(it.0)).sum::<f64>();
+        let amounts = seen().map(|it| (it.1 - sigma).max(0.0) * amount(it.0)).sum::<f64>();
         let bounds = (0..=self.last.0).filter_map(|at| {
             let class = AmountClass(at);
             // Everybody in a class is scaled alike, so those below its edge end below the bound.
@@ -284,11 +303,19 @@ impl ClippedSum {
             // As much less as it may be noise.
             let likely = taken.powi(3) / (taken * taken + unsure * unsure).max(1.0);
             let error = noise * whole(class.edge()) + part.sqrt() * (taken + unsure);
-            let is_hidden = self.least(class).map_or(true, |it| whole(it) > published);
+            let least = self.least(class).map_or(f64::INFINITY, whole);
+            // The people of a small cell may have half as much each.
+            let lacking = self.smallest_share.map_or(0.0, |share| {
+                if taken > FOR_A_SMALL_CELL * kept {
+                    f64::INFINITY
+                } else {
+                    (least - share * amounts / 2.0).max(0.0)
+                }
+            });
             let rank = match self.loss {
                 // What may be noise does not raise the bound.
-                Some(loss) => (likely > loss * kept, whole(class.edge())),
-                None => (is_hidden, error),
+                Some(loss) => [f64::from(likely > loss * kept), 0.0, whole(class.edge())],
+                None => [f64::from(least > part * amounts), lacking, error],
             };
             let bound = AmountBound {
                 class,
@@ -300,10 +327,9 @@ impl ClippedSum {
             };
             (at >= bulk || unsure < UNSURE_MOST * (kept + taken)).then_some((rank, bound))
         });
-        let order = |one: &(bool, f64), other: &(bool, f64)| {
-            one.0.cmp(&other.0).then(one.1.total_cmp(&other.1))
-        };
-        let least = bounds.min_by(|one, other| order(&one.0, &other.0));
+        let least = bounds.min_by(|(one, _), (other, _)| {
+            one.partial_cmp(other).unwrap_or(std::cmp::Ordering::Equal)
+        });
         least.map_or(AmountBound::without_loss(self.last), |it| it.1)
     }
 

@@ -123,6 +123,60 @@ impl Proportion {
     }
 }
 
+impl Proportion {
+    /// Draws the people of groups of which each person is in one at most, given their total. The price is the same.
+    ///
+    /// # Errors
+    /// [`EntropyFailed`] when there is no randomness; nothing is released then.
+    #[doc(hidden)]
+    pub fn release_groups(
+        &self,
+        _total: &Shown,
+        people: &[u32],
+        entropy: &mut dyn Entropy,
+    ) -> Result<NoisyGroups, EntropyFailed> {
+        let one = f64::from(1_u32 << LATTICE_BITS);
+        let noisy = people.iter().map(|people| {
+            let units = u64::from(*people) << LATTICE_BITS;
+            let noisy = BigInt::from(units) + self.noise.sample_for(units.into(), entropy)?;
+            Ok(num_traits::ToPrimitive::to_f64(&noisy).unwrap_or_default() / one)
+        });
+        let variance = self.noise.variance();
+        Ok(NoisyGroups {
+            people: noisy.collect::<Result<_, _>>()?,
+            sigma: variance.to_f64().sqrt() / one,
+            variance,
+        })
+    }
+}
+
+/// The people of some groups as they were measured. Only a [`Self::part`] of them may be printed.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct NoisyGroups {
+    /// Of each group; noise may make it negative.
+    pub people: Vec<f64>,
+    /// The standard deviation of each.
+    pub sigma: f64,
+    variance: Variance,
+}
+
+impl NoisyGroups {
+    /// So many of `all` people, where they are the sum of so many `groups`. Its share is told of many alone, as any other.
+    #[must_use]
+    pub fn part(&self, people: f64, groups: u32, all: f64) -> Option<NoisyParts> {
+        let units = |people: f64| {
+            <BigUint as num_traits::FromPrimitive>::from_f64(
+                people * f64::from(1_u32 << LATTICE_BITS),
+            )
+        };
+        let each = self.variance.numerator().div_ceil(self.variance.denominator());
+        let variance = Variance::new(each.checked_mul(groups.into())?, 1).ok()?;
+        let measured = units(all - people).zip(units(people));
+        Some(NoisyParts { measured, variance, cap: CellLimit::ONE })
+    }
+}
+
 impl NoisyParts {
     /// The share of people, or of their rows, that is lost; `None` unless each side is shared by so many that nobody
     /// holds more than a fiftieth of it, but for a chance of 10⁻⁹ each (privacy model §4).

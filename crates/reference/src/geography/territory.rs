@@ -4,11 +4,14 @@
 //! city, it would move the next city in. Where zones have outlines, these say where the geography ends. Where they have
 //! only centres, it ends a little beyond the convex hull of these.
 
+use std::collections::BTreeSet;
+
 use geo::{ConvexHull, Intersects, MultiPoint, Point, Polygon};
 
 use super::atlas::Atlas;
 use super::levels::System;
 use super::model::Geography;
+use super::network::{Mast, Network};
 
 /// How far outside a geography a place may lie and still count in it.
 #[derive(Clone, Copy, Debug)]
@@ -26,6 +29,10 @@ impl Margin {
     pub const HOME: Self = Self { beyond_outline_km: 0.25, beyond_centre_km: 1.5, spacings: 2.0 };
     /// For a mast, which serves phones across a border.
     pub const MAST: Self = Self { beyond_outline_km: 3.0, beyond_centre_km: 5.0, spacings: 2.0 };
+    /// The border, as far as it is known.
+    const BORDER: Self = Self { beyond_outline_km: 0.0, ..Self::HOME };
+    /// No rough drawing of a coast leaves a mast so far out.
+    const ROUGH_BORDER: Self = Self { beyond_outline_km: 1.0, ..Self::HOME };
 }
 
 /// The land of a geography.
@@ -62,5 +69,46 @@ impl Territory {
             }
         };
         is_within.then_some(sector)
+    }
+
+    /// For each mast, whether its people are outside the geography, although it stands within [`Margin::MAST`].
+    ///
+    /// A mast across a border serves some people inside, and one inside as many across it, so each counts on its own
+    /// side. There are two exceptions. A mast just off a roughly drawn coast leads to no mast that is clearly outside.
+    /// And a district that no mast inside serves keeps those that do.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn masts_outside(land: &Geography, network: &Network) -> Vec<bool> {
+        let (territory, masts) = (Self::of(land), network.masts());
+        let mut is_outside = vec![false; masts.len()];
+        if territory.hull.is_none() {
+            return is_outside;
+        }
+        let atlas = Atlas::new(land);
+        let is_beyond = |number: usize, margin| {
+            masts.get(number).is_some_and(|mast| {
+                territory.position(&atlas, mast.lat, mast.lon, margin).is_none()
+            })
+        };
+        let mut reached: Vec<usize> =
+            (0..masts.len()).filter(|number| is_beyond(*number, Margin::ROUGH_BORDER)).collect();
+        while let Some(number) = reached.pop() {
+            if !std::mem::replace(&mut is_outside[number], true) {
+                let neighbours =
+                    masts[number].near.iter().filter_map(|near| usize::try_from(*near).ok());
+                reached.extend(neighbours.filter(|near| is_beyond(*near, Margin::BORDER)));
+            }
+        }
+        let districts = |mast: &Mast| -> Vec<u16> {
+            mast.sectors()
+                .filter_map(|(sector, _)| Some(land.sectors.get(sector)?.district))
+                .collect()
+        };
+        let inside = masts.iter().zip(&is_outside).filter(|(_, is_outside)| !**is_outside);
+        let served: BTreeSet<u16> = inside.flat_map(|(mast, _)| districts(mast)).collect();
+        for (mast, is_outside) in masts.iter().zip(&mut is_outside) {
+            *is_outside &= districts(mast).iter().all(|district| served.contains(district));
+        }
+        is_outside
     }
 }

@@ -7,7 +7,7 @@
 use reference::{Gender, Pyramid};
 
 use super::commute::Commute;
-use super::{Contract, Customer, Hours, Objection, Role};
+use super::{Contract, Customer, Hours, Objection, Role, Tie};
 use crate::chance::{Purpose, Weighted, stream, whole};
 use crate::land::Land;
 use crate::settings::World;
@@ -129,6 +129,8 @@ impl<'world> Population<'world> {
             consent: rng.f64() >= rates.no_consent,
             night_shift,
             hours: Hours::Regular,
+            tie: Tie::Resident,
+            silent_days: 0.0,
             activity: -(1.0 - activity).ln() * 0.8 + 0.2,
             contract: Contract::Ongoing,
             stray: None,

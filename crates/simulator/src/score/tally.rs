@@ -127,6 +127,12 @@ impl Tally {
         Counter { tally: self, member, rows_are_people: false }
     }
 
+    pub fn is_by_home(&self) -> bool {
+        self.columns.iter().any(|column| {
+            ["sector", "district", "lad", "area", "region"].contains(&column.as_str())
+        })
+    }
+
     pub fn unknown_column(&self) -> Option<&String> {
         self.columns.get(self.unknown_column?)
     }

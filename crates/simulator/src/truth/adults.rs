@@ -59,6 +59,20 @@ impl Adults {
         }
     }
 
+    /// Adds a customer who lives beyond the land, with the two trips of each day in town.
+    pub(super) fn outsider(&mut self, basis: &Basis, (entry, band): (u32, u8), trips: &[Trip]) {
+        let one = [1, basis.market.adults(entry, band)];
+        for [there, back] in trips.as_chunks().0 {
+            for hour in there.hour + 1..=back.hour {
+                add(
+                    &mut self.beyond,
+                    [basis.land.district_of(there.to), there.day, hour.into()],
+                    one,
+                );
+            }
+        }
+    }
+
     /// Adds what another worker counted.
     pub(super) fn add(&mut self, other: &Self) {
         let own = [&mut self.residents, &mut self.beyond, &mut self.trips];

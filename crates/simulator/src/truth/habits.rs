@@ -38,17 +38,18 @@ const UNIT_M: u32 = 100;
 pub(super) struct Habits([BTreeMap<[u16; 3], i64>; 9]);
 
 impl Habits {
-    /// Adds a person who lives at `home`, with the two trips of each day that has any.
+    /// Adds a person who lives at `home`, with all their trips in order.
     pub fn person(&mut self, basis: &Basis, home: u32, trips: &[Trip]) {
         let sector = |place: u32| basis.geography.sectors.get(usize::from(basis.sector(place)));
         let Some(own) = sector(home) else { return };
         let [present, visit_days, pairs, metres, mobility, ..] = &mut self.0;
         let (mut days, mut lads) = (BTreeMap::<u16, u16>::new(), BTreeSet::from([own.lad]));
-        for [out, back] in trips.as_chunks().0 {
+        for day in trips.chunk_by(|one, next| one.day == next.day) {
+            let (out, until) = (day[0], day.get(1).map_or(24, |back| back.hour));
             let Some((from, to)) = sector(out.from).zip(sector(out.to)) else { continue };
             // At the full hour at which a trip begins, the person has not left yet.
             for hour in 0..24 {
-                let there = if (out.hour + 1..=back.hour).contains(&hour) { to } else { from };
+                let there = if (out.hour + 1..=until).contains(&hour) { to } else { from };
                 if there.district != own.district {
                     *present.entry([there.district, out.day, hour.into()]).or_default() += 1;
                     *present.entry([own.district, out.day, hour.into()]).or_default() -= 1;
@@ -58,7 +59,7 @@ impl Habits {
             *days.entry(away.district).or_default() += 1;
             lads.insert(away.lad);
             let length = i64::from(whole(point(from).distance_m(point(to))));
-            for ends in [[from.lad, to.lad, 0], [to.lad, from.lad, 0]] {
+            for ends in [[from.lad, to.lad, 0], [to.lad, from.lad, 0]].into_iter().take(day.len()) {
                 *metres.entry(ends).or_default() += length;
             }
         }
@@ -80,17 +81,21 @@ impl Habits {
         let sector = |place: u32| basis.geography.sectors.get(usize::from(basis.sector(place)));
         let Some(own) = sector(home).filter(|_| days > 0) else { return };
         let [.., dwell, radii, _, _] = &mut self.0;
-        let outings = trips.as_chunks().0;
+        let outings: Vec<&[Trip]> = trips.chunk_by(|one, next| one.day == next.day).collect();
         let at_home = usize::from(days).saturating_sub(outings.len());
         let mut stays = vec![(own, DAY_MINUTES); at_home];
         if at_home > 0 {
             *dwell.entry([own.district, DAY_MINUTES, 0]).or_default() +=
                 i64::try_from(at_home).unwrap_or_default();
         }
-        for [out, back] in outings {
+        for outing in outings {
+            let out = outing[0];
             let Some((from, to)) = sector(out.from).zip(sector(out.to)) else { continue };
-            let [left, returned] =
-                [out, back].map(|it| 60 * u16::from(it.hour) + u16::from(it.minute));
+            let [left, returned] = [0, 1].map(|turn| {
+                outing
+                    .get(turn)
+                    .map_or(DAY_MINUTES, |trip| 60 * u16::from(trip.hour) + u16::from(trip.minute))
+            });
             let way = u16::try_from(out.way_ms.div_ceil(60_000)).unwrap_or(u16::MAX);
             let [there, after] = [returned - left, DAY_MINUTES - returned];
             let day =
@@ -98,7 +103,8 @@ impl Habits {
             stays.extend(day);
             // Whoever does not leave a district has one stay in it.
             let whole_day = [(from, DAY_MINUTES)];
-            for (place, minutes) in if from.district == to.district { &whole_day[..] } else { &day }
+            for (place, minutes) in
+                if from.district == to.district { &whole_day[..] } else { &day[..=outing.len()] }
             {
                 *dwell.entry([place.district, *minutes, 0]).or_default() += 1;
             }

@@ -4,7 +4,7 @@ use reference::AgeBand;
 
 use super::basis::Basis;
 use super::tally::Tally;
-use crate::customers::Customer;
+use crate::customers::{Customer, Tie};
 use crate::day::Day;
 use crate::place::Trip;
 
@@ -13,6 +13,7 @@ struct Person {
     gender: u8,
     band: u8,
     home: u32,
+    tie: Tie,
     /// The days spent in the country as a customer, and the last of them.
     days: u16,
     last_day: Option<u16>,
@@ -61,7 +62,14 @@ impl Witness {
 
     fn person(&mut self, customer: &Customer, band: AgeBand) -> usize {
         let (gender, home) = (customer.gender.index(), customer.home);
-        self.people.push(Person { gender, band: band.index(), home, days: 0, last_day: None });
+        self.people.push(Person {
+            gender,
+            band: band.index(),
+            home,
+            tie: customer.tie,
+            days: 0,
+            last_day: None,
+        });
         self.people.len() - 1
     }
 
@@ -81,11 +89,11 @@ impl Witness {
     }
 
     /// A SIM of somebody spent a day in the country, perhaps going somewhere and back.
-    pub fn lived(&mut self, person: usize, day: &Day, trips: Option<[Trip; 2]>) {
+    pub fn lived(&mut self, person: usize, day: &Day, trips: impl Iterator<Item = Trip>) {
         if let Some(own) = self.people.get_mut(person) {
             own.days += u16::from(own.last_day.replace(day.position) != Some(day.position));
         }
-        if let Some((own, trips)) = self.trips.get_mut(person).zip(trips) {
+        if let Some(own) = self.trips.get_mut(person) {
             own.extend(trips);
         }
     }
@@ -102,14 +110,21 @@ impl Witness {
     pub fn end(&self, basis: &Basis, tally: &mut Tally) {
         for (at, person) in self.people.iter().enumerate() {
             let sector = basis.sector(person.home);
-            tally.resident(sector, person.gender, person.band);
             for &(district, hours) in self.presence.get(at).into_iter().flatten() {
                 tally.present(district, hours);
+            }
+            let trips = self.trips.get(at).map_or(&[][..], Vec::as_slice);
+            if person.tie == Tie::Outsider {
+                tally.adults.outsider(basis, (person.home, person.band), trips);
+                continue;
+            }
+            tally.resident(sector, person.gender, person.band);
+            if person.tie == Tie::Dormant {
+                continue;
             }
             let sites = self.sites.get(at * self.words..(at + 1) * self.words);
             let categories =
                 tally.looked_at(basis, (sector, person.gender, person.band), sites.unwrap_or(&[]));
-            let trips = self.trips.get(at).map_or(&[][..], Vec::as_slice);
             tally.adults.person(basis, (person.home, person.gender, person.band), trips);
             tally.moves.person(basis, (person.home, person.days), trips, &categories);
         }

@@ -5,7 +5,7 @@ use jiff::civil::Date;
 use reference::Geography;
 
 use crate::chance::{Purpose, stream};
-use crate::customers::{Contract, Customer, Objection};
+use crate::customers::{Contract, Customer, Objection, Tie};
 use crate::error::SimulateError;
 use crate::land::{Land, postcode_unit, spot_of};
 use crate::settings::World;
@@ -76,11 +76,15 @@ impl Record {
         if land.has_addresses {
             unit = postcode_unit(spot_of(world.seed, row.account, row.home));
         }
-        postcode.push_new(|out| {
-            out.extend_from_slice(sector.as_bytes());
-            out.extend_from_slice(&unit);
-        });
-        let of_kind = rng.usize(0..3);
+        if matches!(row.tie, Tie::Prepaid | Tie::Outsider) {
+            postcode.push_none();
+        } else {
+            postcode.push_new(|out| {
+                out.extend_from_slice(sector.as_bytes());
+                out.extend_from_slice(&unit);
+            });
+        }
+        let of_kind = if row.tie == Tie::Prepaid { 2 } else { rng.usize(0..3) };
         kind.push(of_kind, text(["contract", "contract", "prepaid"][of_kind]));
         let (mut from, mut until) = (Date::new(rng.i16(2010..2026), rng.i8(1..10), 1).ok(), None);
         let day = |days: i64| world.first_day.checked_add(days.days()).ok();

@@ -81,6 +81,9 @@ pub struct Stay {
     /// The code of the country (ITU-T E.212), for time abroad.
     #[serde(skip_serializing_if = "Option::is_none")]
     country: Option<u16>,
+    /// Whether the time was spent in the country, but outside the geography. Where is not stored.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    outside_the_geography: bool,
 }
 
 /// Attributes of the customer record.
@@ -206,6 +209,7 @@ fn stays_of(stays: &Stays, ordinals: &[u32]) -> Result<Vec<Stay>> {
                     kind: it.kind,
                     mast: network.mast(it.mast).map(|it| (it.lat, it.lon)),
                     country: it.country(),
+                    outside_the_geography: it.mast == super::stay::OUTSIDE,
                 }
             }));
             Ok(())

@@ -13,6 +13,8 @@ pub enum HomeSource {
     Nights,
     /// The same without any customer record, so that nobody has an age or a gender either.
     NightsAlone,
+    /// The postcodes of a customer record without years of birth, whose adults the operator attests.
+    AddressesAlone,
 }
 
 impl HomeSource {
@@ -26,7 +28,9 @@ impl HomeSource {
                 .iter()
                 .any(|file| file.attributes.as_ref().is_none_or(|all| all.contains(column)))
         };
-        if may_have("postcode") || record.stay.days.is_empty() {
+        if may_have("postcode") && !may_have("birth_year") {
+            Self::AddressesAlone
+        } else if may_have("postcode") || record.stay.days.is_empty() {
             Self::Addresses
         } else if may_have("birth_year") {
             Self::Nights
@@ -42,7 +46,20 @@ impl HomeSource {
             Self::Addresses => "",
             Self::Nights => "nights-",
             Self::NightsAlone => "events-",
+            Self::AddressesAlone => "ageless-",
         }
+    }
+
+    /// Whether nobody has an address.
+    #[must_use]
+    pub const fn is_of_nights(self) -> bool {
+        matches!(self, Self::Nights | Self::NightsAlone)
+    }
+
+    /// Whether nobody has an age.
+    #[must_use]
+    pub const fn lacks_ages(self) -> bool {
+        matches!(self, Self::NightsAlone | Self::AddressesAlone)
     }
 }
 
@@ -51,9 +68,11 @@ impl Snapshot {
     #[doc(hidden)]
     #[must_use]
     pub fn home_source(&self) -> HomeSource {
-        let is_named =
-            |it: &HomeSource| self.homes.starts_with(it.prefix()) && !self.stays.days.is_empty();
-        [HomeSource::Nights, HomeSource::NightsAlone]
+        let is_named = |source: &HomeSource| {
+            self.homes.starts_with(source.prefix())
+                && !(source.is_of_nights() && self.stays.days.is_empty())
+        };
+        [HomeSource::Nights, HomeSource::NightsAlone, HomeSource::AddressesAlone]
             .into_iter()
             .find(is_named)
             .unwrap_or(HomeSource::Addresses)
@@ -63,6 +82,6 @@ impl Snapshot {
     #[doc(hidden)]
     #[must_use]
     pub fn has_night_homes(&self) -> bool {
-        self.home_source() != HomeSource::Addresses
+        self.home_source().is_of_nights()
     }
 }

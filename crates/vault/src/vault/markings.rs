@@ -104,7 +104,8 @@ impl Vault {
             reads_web |= cohort.view.is_of_web();
         }
         let month = self.manifest.periods.get(&counted.period);
-        reads_events |= month.is_some_and(|month| HomeSource::of(month) != HomeSource::Addresses);
+        reads_events |= month.is_some_and(|month| HomeSource::of(month).is_of_nights());
+        reads_events |= counted.days_of_night_homes().is_some();
         reads_events && applied.places_marked > known || reads_web && applied.sites_marked > known
     }
 }

@@ -53,6 +53,10 @@ pub const SPELLS_MAX: u8 = 30;
 /// In the place of a mast's number: this bit and the code of a country (ITU-T E.212).
 pub const ABROAD: u32 = 1 << 30;
 
+/// In the place of a mast's number: anywhere in the country but outside the geography. It is no country's code.
+#[doc(hidden)]
+pub const OUTSIDE: u32 = ABROAD | 1 << 16;
+
 /// The sealed stays of a period.
 #[derive(Clone, Debug)]
 pub struct Stays {
@@ -104,7 +108,7 @@ pub enum SegmentKind {
     Move,
     /// Was seen briefly, and may have stayed or passed.
     Undetermined,
-    /// Used a network of another country.
+    /// Used a network of another country, or a mast outside the geography.
     Abroad,
 }
 

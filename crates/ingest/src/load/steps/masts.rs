@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use reference::{Network, SensitivePlace};
+use reference::{Network, SensitivePlace, Territory};
 
 use super::Load;
 use crate::places::cells::Cells;
@@ -88,7 +88,14 @@ impl Load<'_> {
             .map(|mast| mast.take_if(|it| masts.is_shut(*it)).is_some())
             .collect();
         let has_stays = self.keeps_stays() && !cells.is_empty();
-        (shut, has_stays.then(|| Masts { network: masts.counted.clone(), of_deployment }))
+        (
+            shut,
+            has_stays.then(|| Masts {
+                network: masts.counted.clone(),
+                of_deployment,
+                is_outside: Territory::masts_outside(&self.geography, &masts.counted),
+            }),
+        )
     }
 
     /// Stores the masts, with the days that this batch sealed under them, and reports a change of those that are shut.

@@ -56,6 +56,8 @@ pub struct Sim {
     pub row: u32,
     /// Birth year of the user; 0 when not known.
     pub birth_year: u16,
+    /// Whether the operator attests that its user is an adult, if the birth year is not known.
+    pub is_attested: bool,
     /// What its row states of the user; the age band follows later from the birth year.
     pub attributes: Attributes,
     /// What it is for.
@@ -122,7 +124,7 @@ impl Row for Sim {
         out.put_u32(self.attributes.sector);
         out.put_slice(&self.attributes.bins);
         let role = Role::ALL.iter().position(|it| *it == self.role).unwrap_or(Role::ALL.len());
-        let flags = [self.is_unanswered, self.holder, self.opt_out, self.consent];
+        let flags = [self.is_attested, self.is_unanswered, self.holder, self.opt_out, self.consent];
         let flags = flags.iter().fold(0, |all, flag| all << 1 | u8::from(*flag));
         let role = u8::try_from(role).unwrap_or(u8::MAX);
         let doubt = Doubt::ALL.iter().position(|it| *it == self.doubt).unwrap_or_default();
@@ -139,12 +141,14 @@ impl Row for Sim {
         let (flags, doubt) = (bytes.get_u8(), bytes.get_u8());
         let doubt = Doubt::ALL.get(usize::from(doubt)).copied().unwrap_or(Doubt::None);
         let role = Role::ALL.get(usize::from(role)).copied().unwrap_or(Role::Unknown);
-        let [is_unanswered, holder, opt_out, consent] = [8, 4, 2, 1].map(|it| flags & it != 0);
+        let [is_attested, is_unanswered, holder, opt_out, consent] =
+            [16, 8, 4, 2, 1].map(|it| flags & it != 0);
         Self {
             account,
             subscriber,
             row,
             birth_year,
+            is_attested,
             attributes: Attributes { bins, sector },
             role,
             tenure,
@@ -170,6 +174,7 @@ mod tests {
                 subscriber: 1 << 100,
                 row: 77_777,
                 birth_year: 1980 + at,
+                is_attested: at % 4 == 1,
                 attributes: Attributes { sector: 9_999, ..Attributes::UNKNOWN },
                 role,
                 tenure: (32, 62),

@@ -3,13 +3,15 @@
 //! An hour counts for the home 16 times from 20:00 to 07:00, else 4 times on a free day and once on a working day; and
 //! twice that if the place's mast serves the address. The workplace is the other place with most hours from 09:00 to
 //! 17:00 on working days, if it has two days and a third of all such hours. A home is firm if it has half of the
-//! hours by night, and 10 nights or half of the loaded ones. Proof: ../tally.md. Source: products §10.
+//! hours by night, and 10 nights or half of the loaded ones. Whoever is hardly seen by night, or only on a few days, and has no
+//! address nearby, lives outside the geography. Proof: ../tally.md. Source: products §10.
 
 use std::cmp::Reverse;
+use std::ops::Range;
 
 use reference::Point;
 
-use super::clock::{Clock, HourCounts};
+use super::clock::{Clock, EARLY_UNTIL, HourCounts, LATE};
 use super::places::{ECHO_M, Places, are_within};
 use super::{Ground, Piece, Sighting, Spot, serves};
 use crate::count::person::Person;
@@ -17,6 +19,15 @@ use vault::stay::HOUR_STEPS;
 
 const NIGHTS_MIN: usize = 10;
 const WORKING_DAYS_MIN: usize = 2;
+
+/// 1 km: masts cannot tell a nearer workplace from the home, so commuters are those who go further.
+const COMMUTE_M: f64 = 1_000.0;
+
+/// In fewer days, many residents are seen only once, or only by day.
+const DAYS_TO_TELL_A_HOME: usize = 5;
+
+/// A third of a home's hours are by night, so twelve without one happen to a resident in a hundred.
+const HOURS_TO_TELL_A_HOME: u32 = 12;
 
 /// A place that a person returns to.
 #[derive(Clone, Copy)]
@@ -38,13 +49,15 @@ impl Anchor {
 /// Where a person lives and works, as far as sightings show it.
 #[derive(Clone, Copy)]
 pub struct Anchors {
-    /// The night home; none for somebody who was never seen in the country.
+    /// The night home, which may be outside the geography; none for somebody who was never seen in the country.
     pub home: Option<Anchor>,
     /// The place of work or study.
     pub work: Option<Anchor>,
     /// The home sector of the customer record.
     pub(super) address: Spot,
     is_firm: bool,
+    /// Whether the home lies where no event comes from, so that the phone is seen only while it visits.
+    pub(super) is_home_unseen: bool,
 }
 
 /// The hours in which a person was seen at one place.
@@ -52,16 +65,43 @@ pub struct Anchors {
 pub struct Hours {
     /// The first hour of the clock that is not counted yet.
     next: usize,
+    all: u32,
     as_home: u32,
     by_night: u32,
     /// A bit for each night, by the day on which it ends.
     nights: u64,
+    /// A bit for each local hour, of any day.
+    of_clock: u32,
     at_work: u32,
     /// A bit for each day with such an hour.
     working_days: u64,
 }
 
 impl Hours {
+    /// Whether the person is there through some nights, on a shift or as a guest: seen both late and early.
+    pub(super) fn is_kept_overnight(&self) -> bool {
+        (self.has(LATE..24) || self.has(0..3)) && self.has(3..EARLY_UNTIL)
+    }
+
+    /// Whether the person was ever seen there outside the hours of a night shift.
+    pub(super) const fn is_kept_by_day(&self) -> bool {
+        self.has(EARLY_UNTIL..LATE)
+    }
+
+    const fn has(&self, hours: Range<u8>) -> bool {
+        self.of_clock & ((1 << hours.end) - (1 << hours.start)) != 0
+    }
+
+    /// Whether the likeliest home of somebody with these sightings is none: hardly a night shows it, or they soon left.
+    fn is_only_visited(&self, sightings: &[Sighting], ground: &Ground) -> bool {
+        let lacks_nights = 10 * self.by_night < self.all;
+        if ground.days.len() < DAYS_TO_TELL_A_HOME {
+            return lacks_nights && self.all >= HOURS_TO_TELL_A_HOME;
+        }
+        let days = sightings.chunk_by(|one, next| one.day == next.day).count();
+        lacks_nights || days * DAYS_TO_TELL_A_HOME <= ground.days.len() && days <= 3
+    }
+
     fn add(&mut self, sighting: &Sighting, ground: &Ground, clock: &Clock) {
         let (day, length) = (ground.days[sighting.day], usize::from(HOUR_STEPS));
         let first = self.next.max(sighting.start / length);
@@ -71,6 +111,8 @@ impl Hours {
         let (by_night, at_work) =
             (before_waking + after_waking, if day.is_free { 0 } else { working });
         self.as_home += 16 * by_night + (all - by_night) * if day.is_free { 4 } else { 1 };
+        self.of_clock |= (2 << clock.hour(sighting.end - 1)) - (1 << clock.hour(sighting.start));
+        self.all += all;
         self.by_night += by_night;
         self.nights |=
             (u64::from(before_waking > 0) | u64::from(after_waking > 0) << 1) << day.number;
@@ -102,6 +144,22 @@ impl Anchors {
         let home = seen().min_by_key(|it| {
             Reverse(hours[*it].as_home << u32::from(serves(places.mast(*it), address, network)))
         });
+        let is_near_address = |place: usize| {
+            let ends = ground
+                .sector(address)
+                .map(|sector| Point::new(sector.lat, sector.lon))
+                .zip(network.point(places.mast(place)));
+            ends.is_some_and(|(address, mast)| address.distance_m(mast) <= ECHO_M)
+        };
+        let serves_address =
+            |place: usize| places.masts(place).any(|mast| serves(mast, address, network));
+        let is_home_unseen = home.is_some_and(|place| {
+            place != places.outside()
+                && hours[place].is_only_visited(sightings, ground)
+                && !is_near_address(place)
+                && !serves_address(place)
+        });
+        let home = if is_home_unseen { Some(places.outside()) } else { home };
         let all = |of: fn(&Hours) -> u32| hours.iter().map(of).sum::<u32>();
         let has = |days: u64, least: usize| {
             usize::try_from(days.count_ones()).is_ok_and(|it| it >= least)
@@ -121,22 +179,23 @@ impl Anchors {
         let home = home.and_then(anchor).map(|it| {
             // The nearest mast serves a real phone only one time in five, so a tile often misses a small zone.
             // Without a night there, a place nearby may as well be a shop.
-            let ends = ground
-                .sector(address)
-                .filter(|_| hours[it.place].nights != 0)
-                .filter(|own| places.open_districts.contains(&own.district))
-                .map(|own| Point::new(own.lat, own.lon))
-                .zip(network.point(it.mast));
-            let is_address = ends.is_some_and(|(address, mast)| address.distance_m(mast) <= ECHO_M)
-                || places.masts(it.place).any(|it| serves(it, address, network));
+            let is_open = places.open_districts.contains(&address.district);
+            let is_address = hours[it.place].nights != 0 && is_open && is_near_address(it.place)
+                || serves_address(it.place);
             Anchor { sector: if is_address { address } else { it.sector }, ..it }
         });
-        Self { home, work: work.and_then(anchor), address, is_firm }
+        Self { home, work: work.and_then(anchor), address, is_firm, is_home_unseen }
     }
 
     /// The night home, if enough nights show it to tell a move or a wrong address from chance.
     pub(super) fn firm_home(&self) -> Option<Anchor> {
-        self.home.filter(|_| self.is_firm)
+        self.home.filter(|home| self.is_firm && home.sector != Spot::NONE)
+    }
+
+    /// The workplace, if the way there is a commute.
+    pub(super) fn commutes_to(&self, ground: &Ground) -> Option<Anchor> {
+        let home = self.home?;
+        self.work.filter(|work| !are_within(home.mast, work.mast, COMMUTE_M, &ground.network))
     }
 
     /// The sector of the night home, or else of the customer record.
@@ -157,12 +216,12 @@ impl Anchors {
         }
     }
 
-    /// Whether a piece is so near the home or the workplace that a brief sighting there is taken for an echo.
-    pub(super) fn is_within_echo(&self, piece: &Piece, ground: &Ground) -> bool {
+    /// Whether a mast is so near the home or the workplace that a brief sighting there is taken for an echo.
+    pub(super) fn is_within_echo(&self, mast: u32, ground: &Ground) -> bool {
         self.home
             .iter()
             .chain(&self.work)
-            .any(|anchor| are_within(anchor.mast, piece.mast, ECHO_M, &ground.network))
+            .any(|anchor| are_within(anchor.mast, mast, ECHO_M, &ground.network))
     }
 
     /// Whether a piece is at the home.

@@ -6,6 +6,11 @@ use super::Day;
 use vault::stay::HOUR_STEPS;
 
 pub(super) const WORKING_HOURS: Range<u8> = 9..17;
+/// The hour at which the night ends.
+const MORNING: u8 = 6;
+/// From 21:00 to 08:00: the hours of a night shift, or of a night as a guest.
+pub(super) const LATE: u8 = 21;
+pub(super) const EARLY_UNTIL: u8 = 8;
 const AWAKE: Range<u8> = 7..20;
 
 /// What a trip leaves or goes to; the first that is true counts.
@@ -109,6 +114,33 @@ impl Clock {
     /// The local hour of a step.
     pub fn hour(&self, step: usize) -> u8 {
         self.hours.get(step).copied().unwrap_or_default()
+    }
+
+    /// Whether a step lies in the hours in which few set out.
+    pub fn is_night(&self, step: usize) -> bool {
+        self.hour(step) < MORNING
+    }
+
+    /// Whether a step lies in the hours of a night shift.
+    pub fn is_late_or_early(&self, step: usize) -> bool {
+        !(EARLY_UNTIL..LATE).contains(&self.hour(step))
+    }
+
+    /// The steps since the midnight before a step.
+    pub fn time_of_day(&self, step: usize) -> usize {
+        step - self.firsts[self.days(&(step..step)).start]
+    }
+
+    /// A [`Self::departure`] before the first night of a silence, or else after that night; none if it lies within one.
+    pub fn departure_by_day(
+        &self,
+        errand: Errand,
+        [first, last]: [usize; 2],
+        coin: u64,
+    ) -> Option<usize> {
+        let start = (first..=last).find(|step| !self.is_night(*step))?;
+        let end = (start..=last).take_while(|step| !self.is_night(*step)).last()?;
+        Some(self.departure(errand, [start, end], coin))
     }
 
     /// The step from `first` to `last` at which a coin lets an errand begin.

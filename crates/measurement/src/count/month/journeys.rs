@@ -1,20 +1,18 @@
 //! Journeys across the border: those of visitors from abroad, and those of customers abroad.
 //!
-//! (1) A journey ends after a long silence, and one abroad also with a segment at home. (2) A long stay has a night for each
-//! 04:00 within it. (3) A journey without a night is an excursion if a stay lasts 3 hours, and otherwise a transit, which has no
-//! row. (4) All its nights count at its main destination. Proof: ../tally.md. Source: products §10; Eurostat multimno, tourism.
+//! (1) A journey ends after a long silence, and with a segment at home or outside the geography. (2) It has a night for each
+//! 04:00 within it, whether or not the phone was used then. (3) A journey without a night is an excursion if 3 hours are
+//! spent at one place, and otherwise a transit, which has no row. (4) All its nights count at its main destination.
+//! Proof: ../tally.md. Source: products §10; Eurostat multimno, tourism.
 
 use std::cmp::Reverse;
 
 use publication::dimension::{Dimension, Role};
-use reference::Network;
+use reference::coin;
 
-use super::{Day, Ground, Piece};
+use super::{Day, Ground, Spot};
 use crate::count::derived_row::DerivedRow;
-use vault::stay::{
-    DAYTIME, GAP_STEPS_MAX, HOUR_STEPS, NIGHT_GAP_STEPS_MAX, STAY_STEPS_MIN, STEP_MINUTES, Segment,
-    SegmentKind,
-};
+use vault::stay::{DAYTIME, HOUR_STEPS, STEP_MINUTES, Segment};
 
 const DAY_STEPS: u16 = 24 * HOUR_STEPS;
 
@@ -24,65 +22,118 @@ const NIGHT_STEP: u16 = 4 * HOUR_STEPS;
 /// 3 hours: the shortest stay of an excursion.
 const EXCURSION_STEPS_MIN: u16 = 3 * HOUR_STEPS;
 
-/// The limits of one direction, in steps.
-struct Rule {
-    /// The longest silence within a journey.
-    gap: u16,
-    /// The longest silence within one of its stays.
-    stay_gap: u16,
-    /// The shortest stay that has a night.
-    night: u16,
-}
+/// Three days: the longest silence within a journey. Roaming is dear, and a phone abroad changes between networks.
+const SILENCE_STEPS_MAX: u16 = 3 * DAY_STEPS;
 
-const INBOUND: Rule = Rule { gap: DAY_STEPS, stay_gap: 0, night: 300 / STEP_MINUTES };
+/// A phone with so many spells a day is not silent for a night and five hours of daytime: its owner slept across the border.
+const BUSY_SPELLS: f64 = 12.0;
+const BUSY_SILENCE_STEPS_MAX: usize = 60;
 
-/// Networks abroad report few events, so the whole journey is one stay.
-const OUTBOUND: Rule =
-    Rule { gap: 3 * DAY_STEPS, stay_gap: 3 * DAY_STEPS, night: 200 / STEP_MINUTES };
+/// The shortest journey that has a night, of a visitor and of a customer abroad.
+const INBOUND_NIGHT_STEPS: u16 = 300 / STEP_MINUTES;
+const OUTBOUND_NIGHT_STEPS: u16 = 200 / STEP_MINUTES;
 
 /// A segment in steps since the month began, by the clock.
 #[derive(Clone, Copy)]
 struct Span {
     start: u16,
     end: u16,
+    mast: u32,
     /// Its sector or country; none if it is no part of a journey.
     place: Option<u16>,
-    is_stay: bool,
 }
 
 impl Span {
-    fn new(day: Day, [start, end]: [u16; 2], place: Option<u16>, is_stay: bool) -> Self {
+    fn new(day: Day, segment: Segment, place: Option<u16>) -> Self {
         let by_clock = |step: u16| {
             let hour = day.local.hour(step);
             let within = step.saturating_sub(day.local.span(hour..hour).start).min(HOUR_STEPS);
             u16::from(day.number) * DAY_STEPS + u16::from(hour) * HOUR_STEPS + within
         };
-        Self { start: by_clock(start), end: by_clock(end), place, is_stay }
+        Self {
+            start: by_clock(segment.start),
+            end: by_clock(segment.end()),
+            mast: segment.mast,
+            place,
+        }
+    }
+
+    /// Whether the next one is of the same journey.
+    fn goes_on_to(&self, next: &Self) -> bool {
+        self.place.and(next.place).is_some()
+            && next.start.saturating_sub(self.end) <= SILENCE_STEPS_MAX
+    }
+
+    /// Whether a night and much daytime lie before the next one.
+    fn sleeps_long_before(&self, next: &Self) -> bool {
+        let is_by_day = |step: &u16| {
+            u8::try_from(step % DAY_STEPS / HOUR_STEPS).is_ok_and(|hour| DAYTIME.contains(&hour))
+        };
+        nights_before(next.start) > nights_before(self.end)
+            && (self.end..next.start).filter(is_by_day).count() > BUSY_SILENCE_STEPS_MAX
     }
 }
 
-/// Appends a packed row for each journey of a visitor, with its main sector; its country is left at zero.
+const fn nights_before(step: u16) -> u16 {
+    (step + DAY_STEPS - NIGHT_STEP) / DAY_STEPS
+}
+
+/// The steps from the start of the first to the end of the last.
+fn length(spans: &[Span]) -> u16 {
+    spans.first().zip(spans.last()).map_or(0, |(first, last)| last.end.saturating_sub(first.start))
+}
+
+/// The nights between the first sighting of a journey and its last, if it lasts so many steps.
+fn nights(journey: &[Span], steps_min: u16) -> u16 {
+    let (start, length) = (journey[0].start, length(journey));
+    if length < steps_min { 0 } else { nights_before(start + length) - nights_before(start) }
+}
+
+/// The nights before the first sighting of a journey and after its last, as far as such days are loaded.
 ///
-/// A visitor has no home here, so only the night between two sightings at one place is filled.
+/// Its first and last days are silent as often as those between: with one of four silent, each end hides a quarter of a night.
+fn unseen_nights(journey: &[Span], ground: &Ground, token: u32) -> u16 {
+    let seen = journey.iter().fold(0_u64, |all, span| all | 1 << (span.start / DAY_STEPS));
+    let (first, last) = (seen.trailing_zeros(), seen.ilog2());
+    let (between, silent) =
+        ((last - first).saturating_sub(1), last - first + 1 - seen.count_ones());
+    let is_hidden = |day: &u32| {
+        ground.days.iter().any(|loaded| u32::from(loaded.number) == *day)
+            && coin(token, 1 << 27 | day)
+                .checked_rem(between.into())
+                .is_some_and(|drawn| drawn < silent.into())
+    };
+    first.checked_sub(1).into_iter().chain([last + 1]).filter(is_hidden).map(|_| 1).sum()
+}
+
+/// Appends a packed row for each journey of a visitor with so many `spells` on a day here, with its main sector; its
+/// country is left at zero.
 pub(super) fn inbound(
     segments: impl Iterator<Item = (Day, Segment)>,
+    spells: f64,
     (ground, token): (&Ground, u32),
     tally: &mut Vec<(u32, u32)>,
     rows: &mut Vec<u64>,
 ) {
-    let piece = |(day, it): (Day, Segment)| {
-        let (sector, Segment { start, mast, kind, .. }) = (ground.drawn(it.mast, token)?, it);
-        Some(Piece { day, start, end: it.end(), mast, sector, kind, is_arrival: false })
+    let span = |(day, segment): (Day, Segment)| {
+        let sector = ground.drawn(segment.mast, token)?;
+        Some(Span::new(day, segment, (sector != Spot::NONE).then_some(sector.short)))
     };
-    let mut pieces: Vec<Piece> = segments.filter_map(piece).collect();
-    join_over_midnight(&mut pieces, &ground.network);
-    let span =
-        |it: &Piece| Span::new(it.day, [it.start, it.end], Some(it.sector.short), it.is_stay());
-    let spans: Vec<Span> = pieces.iter().map(span).collect();
-    rows.extend(
-        journeys(&spans, &INBOUND, tally)
-            .map(|(place, nights)| row(nights).at(Role::Present, place).pack()),
-    );
+    let spans: Vec<Span> = segments.filter_map(span).collect();
+    let goes_on = |last: &Span, next: &Span| {
+        last.goes_on_to(next) && !(spells >= BUSY_SPELLS && last.sleeps_long_before(next))
+    };
+    for journey in spans.chunk_by(goes_on) {
+        let nights = nights(journey, INBOUND_NIGHT_STEPS) + unseen_nights(journey, ground, token);
+        let mut stays =
+            journey.chunk_by(|last, next| ground.network.are_near(last.mast, next.mast));
+        if nights > 0 || stays.any(|stay| length(stay) >= EXCURSION_STEPS_MIN) {
+            rows.extend(
+                main_place(journey, tally)
+                    .map(|sector| row(nights).at(Role::Present, sector).pack()),
+            );
+        }
+    }
 }
 
 /// Appends a packed row for each journey of a customer abroad, with its main country.
@@ -91,69 +142,32 @@ pub(super) fn outbound(
     tally: &mut Vec<(u32, u32)>,
     rows: &mut Vec<u64>,
 ) {
-    let span = |(day, it): (Day, Segment)| {
-        Span::new(day, [it.start, it.end()], it.country(), it.country().is_some())
-    };
-    let spans: Vec<Span> = segments.map(span).collect();
-    rows.extend(
-        journeys(&spans, &OUTBOUND, tally)
-            .map(|(place, nights)| row(nights).with(Dimension::Mcc, place).pack()),
-    );
+    let spans: Vec<Span> =
+        segments.map(|(day, segment)| Span::new(day, segment, segment.country())).collect();
+    for journey in
+        spans.chunk_by(Span::goes_on_to).filter(|journey| length(journey) >= EXCURSION_STEPS_MIN)
+    {
+        let row = row(nights(journey, OUTBOUND_NIGHT_STEPS));
+        rows.extend(
+            main_place(journey, tally).map(|country| row.with(Dimension::Mcc, country).pack()),
+        );
+    }
 }
 
-/// The main destination and the nights of each journey that is no transit.
-fn journeys(
-    spans: &[Span],
-    rule: &Rule,
-    tally: &mut Vec<(u32, u32)>,
-) -> impl Iterator<Item = (u16, u16)> {
-    let gap = |one: &Span, other: &Span| other.start.saturating_sub(one.end);
-    let all = spans.chunk_by(move |one, other| {
-        one.place.and(other.place).is_some() && gap(one, other) <= rule.gap
-    });
-    all.filter_map(move |journey| {
-        let stays = journey.chunk_by(|one, other| {
-            one.is_stay && other.is_stay && gap(one, other) <= rule.stay_gap
-        });
-        let (mut nights, mut longest) = (0, 0);
-        for stay in stays.filter(|it| it[0].is_stay) {
-            let (start, end) = (stay[0].start, stay.iter().map(|it| it.end).max()?);
-            let passed = |step: u16| (step + DAY_STEPS - NIGHT_STEP) / DAY_STEPS;
-            longest = longest.max(end.saturating_sub(start));
-            nights += if end >= start + rule.night { passed(end) - passed(start) } else { 0 };
-        }
-        let stays = journey.iter().filter(|it| it.is_stay);
-        add_up(
-            tally,
-            stays.filter_map(|it| Some((it.place?.into(), it.end.saturating_sub(it.start)))),
-        );
-        let main = tally.iter().min_by_key(|it| (Reverse(it.1), it.0))?.0;
-        (longest >= EXCURSION_STEPS_MIN).then_some((u16::try_from(main).ok()?, nights))
-    })
+/// Where most of a journey's time was seen to be spent.
+fn main_place(journey: &[Span], tally: &mut Vec<(u32, u32)>) -> Option<u16> {
+    add_up(
+        tally,
+        journey
+            .iter()
+            .filter_map(|span| Some((span.place?.into(), span.end.saturating_sub(span.start)))),
+    );
+    let (place, _) = tally.iter().min_by_key(|(place, steps)| (Reverse(steps), place))?;
+    u16::try_from(*place).ok()
 }
 
 fn row(nights: u16) -> DerivedRow {
     DerivedRow::default().adding(nights).with(Dimension::Journey, nights > 0)
-}
-
-/// Extends the last piece of a day and the first of the next to midnight, if they are one stay.
-fn join_over_midnight(pieces: &mut [Piece], network: &Network) {
-    for at in 1..pieces.len() {
-        let (last, first) = (pieces[at - 1], pieces[at]);
-        let Some(gap) = last.gap_to(&first).filter(|_| last.day.number != first.day.number) else {
-            continue;
-        };
-        let midnight = last.day.local.steps();
-        let by_day = last.day.local.within(last.end..midnight, DAYTIME)
-            + first.day.local.within(0..first.start, DAYTIME);
-        let is_short = gap <= NIGHT_GAP_STEPS_MAX && by_day <= GAP_STEPS_MAX;
-        let is_long =
-            || last.steps().saturating_add(gap).saturating_add(first.steps()) >= STAY_STEPS_MIN;
-        if is_short && is_long() && network.are_near(last.mast, first.mast) {
-            pieces[at - 1] = Piece { end: midnight, kind: SegmentKind::Stay, ..last };
-            pieces[at] = Piece { start: 0, kind: SegmentKind::Stay, ..first };
-        }
-    }
 }
 
 /// Replaces `tally` by the sum of steps for each key, ascending.

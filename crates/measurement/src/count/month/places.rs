@@ -15,7 +15,7 @@ use std::collections::BTreeSet;
 use reference::Network;
 
 use super::{Ground, Sighting};
-use vault::stay::{HOUR_STEPS, SegmentKind};
+use vault::stay::{HOUR_STEPS, OUTSIDE, SegmentKind};
 
 const RADIUS_M: f64 = 750.0;
 
@@ -115,6 +115,7 @@ impl Places {
         self.gather(sightings);
         self.absorb(network);
         self.join_echoes(network);
+        self.sites.push(Site { mast: OUTSIDE, leader: Some(self.sites.len()), ..Site::default() });
         for sighting in sightings {
             sighting.place = self.position(sighting.mast).and_then(|it| self.leader(it));
         }
@@ -123,6 +124,11 @@ impl Places {
     /// All places are below this number.
     pub const fn len(&self) -> usize {
         self.sites.len()
+    }
+
+    /// The last place: all that lies beyond the masts of the network.
+    pub const fn outside(&self) -> usize {
+        self.sites.len() - 1
     }
 
     /// The mast that leads a place.
@@ -143,12 +149,18 @@ impl Places {
 
     /// The position of a mast among the person's.
     pub fn position(&self, mast: u32) -> Option<usize> {
+        if mast == OUTSIDE {
+            return Some(self.outside());
+        }
         usize::try_from(self.positions.get(index(mast))?.checked_sub(1)?).ok()
     }
 
     fn gather(&mut self, sightings: &[Sighting]) {
         let Self { sites, positions, .. } = self;
-        sites.drain(..).for_each(|it| positions[index(it.mast)] = 0);
+        sites
+            .drain(..)
+            .filter(|site| site.mast != OUTSIDE)
+            .for_each(|it| positions[index(it.mast)] = 0);
         for it in sightings.iter().filter(|it| it.kind != SegmentKind::Abroad) {
             let Some(position) = positions.get_mut(index(it.mast)) else { continue };
             if *position == 0 {

@@ -11,7 +11,8 @@ use super::{Day, Ground, Piece, Spot};
 use crate::count::derived_row::{
     DerivedRow, HOME_WORK, NO_HOUR, NO_SECTOR, PASSER, RESIDENT, VISITOR, WORKER,
 };
-use crate::count::layout::part;
+use crate::count::layout::{TRACE_OF_STAY, TRACE_OF_TRIP, part};
+use crate::count::silence::Silence;
 use crate::count::weighting::prior_weight_of_trip;
 use vault::stay::{STEP_MINUTES, SegmentKind};
 
@@ -31,6 +32,9 @@ const WORK: u8 = 1;
 /// The ring of somebody without a known home, which is on no list.
 const NO_RING: u8 = u8::MAX;
 const _: () = assert!(!RINGS.edges().len().is_power_of_two(), "its bits need a spare value");
+
+/// Some trips are too short for masts to show. On real diaries, this factor puts most people into their true band.
+const WITH_SHORT_TRIPS: f64 = 1.04;
 
 /// 128: the most places of one person that are paired, so that a person's rows fit in memory.
 const PAIRED_MAX: usize = 128;
@@ -108,7 +112,7 @@ impl Life<'_> {
         std::iter::from_fn(move || {
             let mut visit = *pieces.next()?;
             while let Some(next) = pieces.next_if(|it| continues(&visit, it)) {
-                visit.end = next.end;
+                visit.join(next);
             }
             Some(visit)
         })
@@ -118,18 +122,17 @@ impl Life<'_> {
     pub(super) fn footfall(&self, habits: &[Habit], rows: &mut Vec<u64>) {
         for visit in Self::visits(self.all_stays()) {
             if let Some(habit) = Habit::at(habits, &visit).filter(|it| it.segment != RESIDENT) {
-                self.append_footfall(&visit, habit.row(&visit), rows);
+                Self::append_footfall(&visit, habit.row(&visit), rows);
             }
         }
     }
 
     /// Appends the rows of footfall for a time in one place: one for each full hour in it, or else one without an hour.
-    /// Residents and passers have none. A headcount sums no minutes, so the amount is 1 near the home or workplace, and else 0.
-    pub(super) fn append_footfall(&self, time: &Piece, row: DerivedRow, rows: &mut Vec<u64>) {
+    /// Residents and passers have none.
+    pub(super) fn append_footfall(time: &Piece, row: DerivedRow, rows: &mut Vec<u64>) {
         if ![WORKER, VISITOR].map(usize::from).contains(&part(row.pack(), D::Segment)) {
             return;
         }
-        let row = row.adding(self.anchors.is_within_echo(time, self.ground).into());
         let (local, before) = (&time.day.local, rows.len());
         let hours = (local.hour(time.start)..=local.hour(time.end)).filter(|&hour| {
             // The hour that the clocks skip in spring has no step.
@@ -167,7 +170,7 @@ impl Life<'_> {
     }
 
     fn address(&self) -> Option<Point> {
-        let home = if self.ground.has_night_homes {
+        let home = if self.anchors.address == Spot::NONE {
             self.anchors.home_sector()
         } else {
             self.anchors.address
@@ -268,6 +271,7 @@ impl Life<'_> {
         let row = row_on(from.day, from.day.local.hour(from.end))
             .at(Role::Origin, from.sector)
             .at(Role::Destination, to.sector)
+            .traced(to.trace_of_arrival, &TRACE_OF_TRIP)
             .with(D::Purpose, purpose)
             .with(D::DistanceBand, distance)
             .with(D::OriginActivity, activity(0))
@@ -275,23 +279,26 @@ impl Life<'_> {
         Some(row.adding(from.gap_to(to)?.saturating_mul(STEP_MINUTES)))
     }
 
-    /// The row of the month's attributes of somebody with these packed trips and so many spells a day; none for a person without a stay.
-    pub fn routine(&self, trips: &[u64], spells: f64) -> Option<DerivedRow> {
+    /// The row of the month's attributes of somebody with these packed trips; none for a person without a stay.
+    pub fn routine(&self, trips: &[u64], silence: Silence) -> Option<DerivedRow> {
         self.all_stays().next()?;
         let days = |pieces: &mut dyn Iterator<Item = &Piece>| {
             f64::from(pieces.fold(0_u32, |all, it| all | 1 << it.day.number).count_ones())
         };
         let away = days(&mut self.all_stays().filter(|it| !self.anchors.is_home(it, self.ground)));
-        let trips = trips.iter().map(|trip| prior_weight_of_trip(*trip, spells)).sum::<f64>()
+        let trips = trips.iter().map(|trip| prior_weight_of_trip(*trip, silence)).sum::<f64>()
             / days(&mut self.pieces.iter());
         let weighted =
             |it: &Piece| Some((self.ground.network.point(it.mast)?, f64::from(it.steps())));
         let radius = Point::gyration_m(self.all_stays().filter_map(weighted));
         let row = DerivedRow::default()
             .at(Role::NightHome, self.anchors.home.map_or(NO_SECTOR, |it| it.sector.short))
-            .at(Role::Workplace, self.anchors.work.map_or(NO_SECTOR, |it| it.sector.short))
+            .at(
+                Role::Workplace,
+                self.anchors.commutes_to(self.ground).map_or(NO_SECTOR, |it| it.sector.short),
+            )
             .banded(D::DaysAway, away)
-            .banded(D::TripsADay, trips.round())
+            .banded(D::TripsADay, (WITH_SHORT_TRIPS * trips).round())
             .banded(D::Radius, radius);
         Some(row.with(D::HomeAgreement, self.anchors.agreement(self.ground)))
     }
@@ -335,5 +342,8 @@ pub(super) fn row_of_time(time: &Piece) -> DerivedRow {
     // Whoever was there when the day began did not arrive at midnight.
     let was_there = time.start == 0 && !time.is_arrival;
     let row = row_of(time, if was_there { NO_HOUR } else { time.day.local.hour(time.start) });
-    row.adding(minutes).banded(D::Dwell, minutes).with(D::Night, time.is_at_night())
+    row.traced(time.trace, &TRACE_OF_STAY)
+        .adding(minutes)
+        .banded(D::Dwell, minutes)
+        .with(D::Night, time.is_at_night())
 }

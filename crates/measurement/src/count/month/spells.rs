@@ -1,7 +1,15 @@
 //! How well one person was seen: the spells of an average day. Proof: ../tally.md. Source: products §10.
 
-use super::Day;
+use super::{Day, Days, Ground};
 use vault::stay::{HOUR_STEPS, SPELL_HOURS, SPELLS_MAX, StayRow};
+
+/// The mean spells of the days on which a person was seen.
+pub(super) fn of_days_seen(ground: &Ground, days: Days<'_>) -> f64 {
+    let seen = ground.days.iter().zip(days).filter(|(_, rows)| !rows.is_empty());
+    let spells = seen.map(|(day, rows)| of_day(*day, rows.iter().filter(|row| !row.is_thinned)));
+    let (all, count) = spells.fold((0.0, 0.0), |(all, count), spells| (all + spells, count + 1.0));
+    all / f64::max(count, 1.0)
+}
 
 /// The spells of a day. Days of format 5 and before lack their number, so it is estimated from the segments: each opens
 /// one, and so does every so many minutes within it, which are fewer if segments cover more of the day.

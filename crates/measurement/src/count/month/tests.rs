@@ -1,6 +1,8 @@
 //! Worked examples of months on a line of masts, 2 km apart: each is near its two neighbours, and has a district of its own.
 
+mod away;
 mod estimates;
+mod silences;
 
 use jiff::tz::TimeZone;
 use publication::dimension::Dimension as D;
@@ -9,7 +11,7 @@ use reference::{Mast, SectorShare};
 use super::*;
 use crate::count::derived_row::{NO_HOUR, NO_SECTOR, time};
 use crate::count::layout::part;
-use crate::count::layout::{AMOUNT, take};
+use crate::count::layout::{AMOUNT, TRACE_OF_STAY, TRACE_OF_TRIP, take};
 use vault::stay::Segment;
 
 /// The sector of a mast.
@@ -42,6 +44,7 @@ fn ground(days: impl Iterator<Item = i8>) -> Arc<Ground> {
         geography: Arc::clone(Geography::built_in()),
         days: days.map(day).collect(),
         has_night_homes: false,
+        is_outside: Arc::default(),
         zones: Zones::default(),
     })
 }
@@ -74,7 +77,7 @@ fn segments(day: &str) -> Vec<StayRow> {
     day.split_whitespace().map(segment).map(stored).collect()
 }
 
-/// The rows of a view, and how well the person was seen.
+/// The rows of a view without their traces, and how well the person was seen.
 fn derived(
     ground: &Arc<Ground>,
     view: View,
@@ -99,7 +102,17 @@ fn derived(
     let days: Vec<&[StayRow]> = days.iter().map(Vec::as_slice).collect();
     let mut lived = month.of(person, &days);
     lived.append(&deriver, &[], &mut rows);
-    (rows, lived.infer(false).1)
+    let traced = match view {
+        View::Trip => Some(TRACE_OF_TRIP),
+        View::Stay | View::ZonePresence => Some(TRACE_OF_STAY),
+        _ => None,
+    };
+    let plain = |row| {
+        traced
+            .as_ref()
+            .map_or(row, |bits| DerivedRow::unpack(row).traced(Trace::Clear, bits).pack())
+    };
+    (rows.into_iter().map(plain).collect(), lived.infer(false).1)
 }
 
 /// The rows of a person with an address at mast `home`, whose days begin on Thursday, 1 October, or on `first`.
@@ -208,11 +221,16 @@ fn a_silent_night_is_spent_at_home_unless_the_person_is_seen_on_both_sides_of_it
     let after_home = |days: [&str; 2]| trips(&[AT_HOME, AT_HOME, days[0], days[1]]);
     assert_eq!(after_home(["20:00-21:00@4", "7:00-24:00@4"]), [[0, 4]], "slept there");
     assert_eq!(
-        after_home(["16:00-17:00@4", "7:05-24:00@4"]),
+        after_home(["16:00-17:00@4", "8:05-24:00@4"]),
         [[0, 4], [4, 0], [0, 4]],
         "over 14 hours"
     );
-    assert_eq!(after_home(["20:00-21:00@4", "7:00-24:00@8"]), [[0, 4], [4, 0], [0, 8]]);
+    assert_eq!(after_home(["20:00-21:00@4", "8:00-24:00@8"]), [[0, 4], [4, 0], [0, 8]]);
+    assert_eq!(
+        after_home(["20:00-21:00@4", "7:00-24:00@8"]),
+        [[0, 4], [4, 8]],
+        "seen there early and late"
+    );
     assert_eq!(
         after_home(["16:00-17:00@60", "14:00-15:00@64"]),
         [[0, 60], [60, 64]],
@@ -328,8 +346,8 @@ fn departures_are_drawn_within_the_silence_and_stays_fill_the_rest_of_the_day() 
         hours[time(trip).1] += 1;
     }
     assert_eq!(hours[5..12].iter().sum::<u32>(), 1_000);
-    // To work, 260 of 795 weights lie from 07:00 to 08:00.
-    assert!(hours[7].abs_diff(327) < 60, "{hours:?}");
+    // To work, 260 of the 735 weights from 06:00 on lie from 07:00 to 08:00.
+    assert!(hours[5] == 0 && hours[7].abs_diff(354) < 60, "{hours:?}");
 }
 
 #[test]
@@ -423,7 +441,11 @@ fn a_ring_is_the_distance_from_the_address_to_the_middle_of_the_district() {
         part(derived(&ground(3..4), View::Stay, person, &[day]).0[0], D::HomeDistance)
     };
     // Mast 0 is in AB10, in Aberdeen: Stonehaven is 20 km from there, and Manchester 400.
-    assert_eq!(["AB10 6", "AB39 2", "M1 1", "none"].map(ring), [0, 3, 5, 7]);
+    assert_eq!(
+        ["AB10 6", "AB39 2", "M1 1", "none"].map(ring),
+        [0, 3, 5, 0],
+        "the last by the night home"
+    );
 }
 
 #[test]
@@ -547,15 +569,25 @@ fn journeys(view: View, days: &[&str]) -> Vec<(u16, u64)> {
 }
 
 #[test]
-fn a_visitor_has_a_night_for_each_four_o_clock_in_a_stay_of_five_hours() {
+fn a_visitor_has_a_night_for_each_four_o_clock_in_a_journey_of_five_hours() {
     let inbound = |days: &[&str]| journeys(View::Inbound, days);
     let weekend = ["14:00-16:00@9 20:00-23:00@4", "7:00-23:00@4", "8:00-9:00@4 >10:00-10:10@12"];
     assert_eq!(inbound(&weekend), [(sector(4), 2)]);
     assert_eq!(inbound(&["1:00-6:00@4"]), [(sector(4), 1)]);
     assert_eq!(inbound(&["1:05-6:00@4"]), [(sector(4), 0)], "an excursion");
     assert!(inbound(&["9:00-11:55@4 12:30-14:00@9"]).is_empty(), "a transit");
-    assert_eq!(inbound(&["9:00-12:00@4", "12:00-15:00@4"]).len(), 1);
-    assert_eq!(inbound(&["9:00-12:00@4", "12:05-15:05@4"]).len(), 2, "over 24 hours of silence");
+    assert_eq!(inbound(&["?9:00-9:10@4", "", "?12:00-12:10@4"]), [(sector(4), 2)], "silent nights");
+    assert_eq!(
+        inbound(&["9:00-12:00@4", "", "", "12:05-15:05@4"]).len(),
+        2,
+        "over three days of silence"
+    );
+    assert_eq!(inbound(&["7:00-16:30@4"; 2]), [(sector(4), 1)], "seldom seen");
+    assert_eq!(
+        inbound(&["6:00-18:00@4", "10:00-22:00@4"]),
+        [(sector(4), 0); 2],
+        "a busy phone slept elsewhere"
+    );
 }
 
 #[test]

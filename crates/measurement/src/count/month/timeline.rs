@@ -1,6 +1,6 @@
 //! From one person's stored segments to pieces: the visits that fill each day, and the sightings on the way.
 //!
-//! A day is filled if the person was seen within three days of it; on other days the person is nowhere. No visit or trip
+//! A day is filled if the person was seen within three days of it, or more for a phone that is seldom used; on other days the person is nowhere. No visit or trip
 //! reaches over a day that is not filled or not loaded. Proof: ../tally.md. Source: products §10.
 
 use std::ops::Range;
@@ -9,13 +9,22 @@ use super::anchors::{Anchors, Hours};
 use super::clock::{Clock, WORKING_HOURS};
 use super::places::Places;
 use super::present::SeenHours;
+use super::traces::Regulars;
 use super::visits::{Inference, Visit};
 use super::ways::Ways;
 use super::{Days, Ground, Piece, Sighting, Spot, spells};
 use crate::count::person::Person;
+use crate::count::silence::{Silence, Trace};
 use vault::stay::{ABROAD, SegmentKind, StayRow};
 
-const SILENT_DAYS_MAX: u8 = 3;
+/// Any phone may rest for three days.
+const SILENT_DAYS: u8 = 3;
+
+/// One that is seldom used may rest for as many days as it takes for so many spells.
+const SILENT_SPELLS: f64 = 10.0;
+
+/// Somebody whose home sends no events is here for about a third of a waking day.
+const DAY_OVER_VISIT: f64 = 3.0;
 
 /// How well a person was seen.
 #[derive(Clone, Copy, Default)]
@@ -26,6 +35,7 @@ pub struct Seen {
     pub spells: f64,
     /// Whether a day was stored without its spells, and so without its thinned half.
     pub lacks_spells: bool,
+    pub silence: Silence,
 }
 
 /// Room for one person after another.
@@ -35,6 +45,7 @@ pub struct Timeline {
     places: Places,
     hours: Vec<Hours>,
     visits: Vec<Visit>,
+    regulars: Regulars,
     ways: Ways,
     /// The sector that the person's coin draws at each of their masts.
     spots: Vec<Spot>,
@@ -50,6 +61,7 @@ impl Timeline {
             places: Places::new(ground),
             hours: Vec::new(),
             visits: Vec::new(),
+            regulars: Regulars::default(),
             ways: Ways::default(),
             spots: Vec::new(),
             pieces: Vec::new(),
@@ -65,25 +77,60 @@ impl Timeline {
     ) -> (Anchors, Seen) {
         let mut seen = self.read(days, ground);
         self.places.find(&mut self.sightings, &ground.network);
-        let Self { clock, sightings, places, hours, visits, ways, spots, pieces } = self;
+        let Self { clock, sightings, places, hours, visits, regulars, ways, spots, pieces } = self;
         let drawn = |it| ground.drawn(places.mast(it), person.token).unwrap_or(Spot::NONE);
         spots.clear();
         spots.extend((0..places.len()).map(drawn));
         let anchors = Anchors::of(person, (sightings, places), (ground, clock), hours);
-        let inference =
-            Inference { ground, clock, places, anchors: &anchors, ways, token: person.token };
+        let inference = Inference {
+            ground,
+            clock,
+            places,
+            anchors: &anchors,
+            hours,
+            ways,
+            token: person.token,
+        };
         pieces.clear();
-        for days in filled(sightings, ground) {
+        let days_seen = sightings
+            .iter()
+            .fold(0_u64, |all, sighting| all | 1 << ground.days[sighting.day].number);
+        let spells_when_seen = seen.spells / f64::from(days_seen.count_ones().max(1));
+        let silent_days = (SILENT_DAYS..31)
+            .find(|days| f64::from(*days) * spells_when_seen >= SILENT_SPELLS)
+            .unwrap_or(31);
+        let runs = || filled(days_seen, silent_days, ground);
+        let filled_days = runs().flatten().fold(0_u32, |all, day| all | 1 << day);
+        seen.days = filled_days.count_ones();
+        let (missed_days, days) =
+            (regulars.find(sightings, filled_days, &inference), f64::from(seen.days.max(1)));
+        seen.spells /= days;
+        seen.silence = if anchors.is_home_unseen {
+            // Their days elsewhere are silent too, so only chance says how many were missed.
+            Silence::of(
+                DAY_OVER_VISIT * spells_when_seen,
+                1.0,
+                missed_days.min(1.0 / spells_when_seen.max(1.0).exp_m1()),
+            )
+        } else {
+            Silence::of(seen.spells, f64::from(days_seen.count_ones()) / days, missed_days)
+        };
+        for days in runs() {
             let [from, to] =
                 [days.start, days.end].map(|day| sightings.partition_point(|it| it.day < day));
             inference.seen(&days, &sightings[from..to], visits);
             append_passes(&sightings[from..to], visits, (&inference, &spots[..]), pieces);
+            regulars.trace(visits, &inference);
             inference.fill(&days, visits);
             append_stays((visits, days.end), (&inference, &spots[..]), pieces);
-            seen.days += u32::try_from(days.len()).unwrap_or_default();
         }
         pieces.sort_by_key(|it| u32::from(it.day.number) << 16 | u32::from(it.start));
-        (anchors, Seen { spells: seen.spells / f64::from(seen.days.max(1)), ..seen })
+        (anchors, seen)
+    }
+
+    /// Whether any open mast serves a district.
+    pub fn serves(&self, district: u16) -> bool {
+        self.places.open_districts.contains(&district)
     }
 
     /// The full hours within an hour of a sighting of the last person. By day no segment has a gap of over two hours, so
@@ -135,10 +182,9 @@ impl Timeline {
     }
 }
 
-/// The runs of consecutive days that are filled, by their positions among the loaded ones.
-fn filled(sightings: &[Sighting], ground: &Ground) -> impl Iterator<Item = Range<usize>> {
-    let seen = sightings.iter().fold(0_u64, |all, it| all | 1 << ground.days[it.day].number);
-    let near = (0..=SILENT_DAYS_MAX).fold(0, |all, it| all | seen << it | seen >> it);
+/// The runs of consecutive days that are filled, by their positions among the loaded ones. `seen` has a bit for each date with a sighting.
+fn filled(seen: u64, silent_days: u8, ground: &Ground) -> impl Iterator<Item = Range<usize>> {
+    let near = (0..=silent_days).fold(0, |all, it| all | seen << it | seen >> it);
     let is_filled = move |day: &super::Day| near >> day.number & 1 == 1;
     let runs = ground.days.chunk_by(move |one, next| {
         one.number + 1 == next.number && is_filled(one) == is_filled(next)
@@ -163,9 +209,10 @@ fn append_passes(
         let visit = later.first();
         visit.is_none_or(|visit| visit.place != it.place || visit.start > it.start)
     };
-    pieces.extend(sightings.iter().filter(is_pass).map(|it| {
+    pieces.extend(sightings.iter().filter(is_pass).filter_map(|it| {
         let sector = of.places.position(it.mast).map_or(Spot::NONE, |it| spots[it]);
-        piece(of, it.day, &(it.start..it.end), (it.mast, sector, it.kind))
+        (sector != Spot::NONE)
+            .then(|| piece(of, it.day, &(it.start..it.end), (it.mast, sector, it.kind)))
     }));
 }
 
@@ -175,21 +222,25 @@ fn append_stays(
     (of, spots): (&Inference<'_>, &[Spot]),
     pieces: &mut Vec<Piece>,
 ) {
-    let mut has_stayed = false;
+    let (mut has_stayed, mut trace_before) = (false, Trace::Clear);
     for visit in visits {
-        let at = visit.place.map_or((ABROAD, Spot::NONE, SegmentKind::Abroad), |place| {
-            let (mast, home) =
-                (of.places.mast(place), of.anchors.home.filter(|it| it.place == place));
-            (mast, home.map_or(spots[place], |it| it.sector), SegmentKind::Stay)
+        let inside = visit.place.and_then(|place| {
+            let home = of.anchors.home.filter(|home| home.place == place);
+            let sector = home.map_or(spots[place], |home| home.sector);
+            (sector != Spot::NONE).then(|| (of.places.mast(place), sector, SegmentKind::Stay))
         });
+        let at = inside.unwrap_or((ABROAD, Spot::NONE, SegmentKind::Abroad));
         let (steps, first) = (visit.start..visit.end, pieces.len());
-        pieces.extend(
-            of.clock.days(&steps).filter(|it| *it < until).map(|day| piece(of, day, &steps, at)),
-        );
+        let days = of.clock.days(&steps).filter(|day| *day < until);
+        pieces.extend(days.map(|day| piece(of, day, &steps, at)));
         if let Some(first) = pieces.get_mut(first) {
-            first.is_arrival = has_stayed && visit.place.is_some();
+            first.is_arrival = has_stayed && inside.is_some();
+            first.trace_of_arrival = visit.trace_of_way;
+            // Each outing that is missed hides a return home too.
+            first.trace =
+                if visit.place == of.home() { trace_before.max(visit.trace) } else { visit.trace };
         }
-        has_stayed = visit.place.is_some();
+        (has_stayed, trace_before) = (inside.is_some(), visit.trace);
     }
 }
 
@@ -204,5 +255,15 @@ fn piece(
     let [start, end] = [steps.start, steps.end].map(|it| {
         u16::try_from(it.saturating_sub(first)).unwrap_or(u16::MAX).min(day.local.steps())
     });
-    Piece { day, start, end, mast, sector, kind, is_arrival: false }
+    Piece {
+        day,
+        start,
+        end,
+        mast,
+        sector,
+        kind,
+        is_arrival: false,
+        trace: Trace::Clear,
+        trace_of_arrival: Trace::Clear,
+    }
 }

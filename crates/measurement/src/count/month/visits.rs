@@ -3,18 +3,20 @@
 //! (1) A silent night is spent at home, and so is the night after the last day.
 //! (2) Consecutive sightings at one place are one visit, whatever lies between.
 //! (3) A brief sighting is no visit if travel leaves no time for one, or if it lies on the way. (4) The person's coin
-//! draws each departure within the silence before the next visit.
+//! draws each departure within the silence before the next visit; at night only where a sighting suggests it (`nights`).
 //! Guarantee: a visit is at a place where the person was seen. Proof: ../tally.md. Source: products §10.
 
 use std::ops::Range;
 
 use reference::coin;
 
-use super::anchors::Anchors;
+use super::anchors::{Anchors, Hours};
 use super::clock::{Clock, Errand};
+use super::nights::NightEvidence;
 use super::places::Places;
 use super::ways::{Way, Ways};
 use super::{Ground, Sighting};
+use crate::count::silence::Trace;
 use vault::stay::{HOUR_STEPS, STAY_STEPS_MIN, STEP_MINUTES, SegmentKind};
 
 /// A silence over these local hours is a night.
@@ -40,6 +42,9 @@ pub struct Visit {
     /// None abroad.
     pub place: Option<usize>,
     is_sure: bool,
+    pub trace: Trace,
+    /// That of the way to it.
+    pub trace_of_way: Trace,
 }
 
 /// What the visits of a person are inferred with.
@@ -48,6 +53,7 @@ pub struct Inference<'month> {
     pub clock: &'month Clock,
     pub places: &'month Places,
     pub anchors: &'month Anchors,
+    pub hours: &'month [Hours],
     pub ways: &'month Ways,
     pub token: u32,
 }
@@ -70,14 +76,14 @@ impl Inference<'_> {
             }
             if let Some(&Sighting { start, end, place, kind, .. }) = next {
                 let is_sure = matches!(kind, SegmentKind::Stay | SegmentKind::Abroad);
-                append(visits, Visit { start, end, place, is_sure });
+                append(visits, Visit::new(start..end, place, is_sure));
             }
             last = next.or(last);
         }
         // Else the newest evening would find everybody where they were last seen.
         if let Some(home) = self.home().filter(|_| self.went_home(last, None)) {
             let start = self.clock.first(days.end) + usize::from(5 * HOUR_STEPS / 2);
-            append(visits, Visit { start, end: start + 1, place: Some(home), is_sure: true });
+            append(visits, Visit::new(start..start + 1, Some(home), true));
         }
         sift(visits, false, |[before, own, next]| {
             let travel = self.travel(before.place, own.place) + self.travel(own.place, next.place);
@@ -93,6 +99,7 @@ impl Inference<'_> {
 
     /// Extends the visits of some consecutive days over all time that travel leaves.
     pub fn fill(&self, days: &Range<usize>, visits: &mut [Visit]) {
+        let early_starts = self.early_starts(visits);
         for at in 1..visits.len() {
             let (from, to) = (visits[at - 1], visits[at]);
             let way = self.way(from.place, to.place).steps.min(to.start - from.end);
@@ -104,7 +111,18 @@ impl Inference<'_> {
             };
             // Masts are numbered from 0, so these coins are others than those of sectors.
             let coin = coin(self.token, !u32::try_from(from.end).unwrap_or_default());
-            let left = self.clock.departure(errand, [from.end, to.start - way], coin);
+            let silence = [from.end, to.start - way];
+            let mut left = self.clock.departure(errand, silence, coin);
+            visits[at].trace_of_way = from.trace.max(to.trace);
+            if self.clock.is_night(left) {
+                let evidence = self.night_evidence([&from, &to], left, early_starts);
+                if evidence == NightEvidence::None {
+                    left = self.clock.departure_by_day(errand, silence, coin >> 20).unwrap_or(left);
+                }
+                if self.clock.is_night(left) {
+                    visits[at].trace_of_way = evidence.trace(visits[at].trace_of_way);
+                }
+            }
             (visits[at - 1].end, visits[at].start) = (left, left + way);
         }
         visits.first_mut().into_iter().for_each(|it| it.start = self.clock.first(days.start));
@@ -122,7 +140,7 @@ impl Inference<'_> {
                 [night.start, night.end].map(|it| self.clock.first(day) + usize::from(it));
             let start = from.midpoint(to) - usize::from(HOUR_STEPS / 2);
             let end = start + usize::from(HOUR_STEPS);
-            let visit = Visit { start, end, place: Some(self.home()?), is_sure: true };
+            let visit = Visit::new(start..end, Some(self.home()?), true);
             (silence.start <= from && to <= silence.end).then_some(visit)
         })
     }
@@ -136,18 +154,21 @@ impl Inference<'_> {
                 && next.start - last.end <= SLEEP_HOURS_MAX * usize::from(HOUR_STEPS)
         });
         let is_away = sides().all(|it| self.metres(it.place, self.home()) > AWAY_M);
-        !slept_there && !is_away && sides().all(|it| it.place.is_some())
+        !slept_there
+            && !self.stayed_overnight(last, next)
+            && !is_away
+            && sides().all(|it| it.place.is_some())
     }
 
-    fn home(&self) -> Option<usize> {
+    pub(super) fn home(&self) -> Option<usize> {
         self.anchors.home.map(|it| it.place)
     }
 
-    fn work(&self) -> Option<usize> {
+    pub(super) fn work(&self) -> Option<usize> {
         self.anchors.work.map(|it| it.place)
     }
 
-    fn way(&self, from: Option<usize>, to: Option<usize>) -> Way {
+    pub(super) fn way(&self, from: Option<usize>, to: Option<usize>) -> Way {
         let masts = from.zip(to).map(|it| (self.places.mast(it.0), self.places.mast(it.1)));
         masts.map_or_else(|| Way::of(0.0), |it| self.ways.between(it.0, it.1, &self.ground.network))
     }
@@ -166,6 +187,17 @@ fn minutes(steps: usize) -> f64 {
 }
 
 impl Visit {
+    const fn new(steps: Range<usize>, place: Option<usize>, is_sure: bool) -> Self {
+        Self {
+            start: steps.start,
+            end: steps.end,
+            place,
+            is_sure,
+            trace: Trace::Clear,
+            trace_of_way: Trace::Clear,
+        }
+    }
+
     /// Extends it over a later visit, if that is at the same place.
     fn bridge(&mut self, next: &Self) -> bool {
         let is_same = self.place == next.place;

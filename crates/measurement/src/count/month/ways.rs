@@ -4,12 +4,15 @@
 use std::cell::Cell;
 
 use reference::Network;
-use vault::stay::STEP_MINUTES;
+use vault::stay::{OUTSIDE, STEP_MINUTES};
 
 use crate::count::weighting::whole;
 
 /// 1,024 ways: more than one person goes in a month, and they fit the nearest cache.
 const BITS: u32 = 10;
+
+/// 15 km: where somebody was outside the geography is not stored, so the way there takes as long as a usual commute.
+const ACROSS_BORDER_M: f64 = 15_000.0;
 
 /// The way from one mast to another.
 #[derive(Clone, Copy)]
@@ -48,7 +51,9 @@ impl Ways {
         if let Some((_, way)) = slot.get().filter(|(known, _)| *known == masts) {
             return way;
         }
-        let way = Way::of(network.distance_m(from, to));
+        let crosses_border = (from == OUTSIDE) != (to == OUTSIDE);
+        let way =
+            Way::of(if crosses_border { ACROSS_BORDER_M } else { network.distance_m(from, to) });
         slot.set(Some((masts, way)));
         way
     }

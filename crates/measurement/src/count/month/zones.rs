@@ -77,7 +77,7 @@ impl Life<'_> {
                     it.day.number == time.day.number
                         && it.start.saturating_sub(time.end) <= VISIT_GAP_STEPS_MAX
                 }) {
-                    time.end = time.end.max(next.end);
+                    time.join(next);
                     segment = segment.min(self.segment_in(zone, next));
                 }
                 let row = row_of_time(&time).at(Role::Present, zone);

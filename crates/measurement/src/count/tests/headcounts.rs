@@ -6,7 +6,7 @@ use publication::Measure;
 use super::*;
 use crate::count::derived_row::{DerivedRow, VISITOR};
 
-/// The people and the person-days of some visitors of one district. Each is seen on one day, and weighs 5.
+/// The people and the person-days of some visitors of one district. Each is seen on one day, and weighs 16.
 fn footfall(visitors: u32) -> (u64, u64) {
     let mut plan = plan(View::Stay, &[Dimension::PresentIn], 1, &[&[]]);
     plan.subject = "footfall".into();
@@ -21,8 +21,12 @@ fn footfall(visitors: u32) -> (u64, u64) {
     let mut tally =
         Tally::new(TallySpec::of(&plan).unwrap(), BoundingKey::from_bytes([7; 16])).unwrap();
     for (token, day) in (0..visitors).zip((0..31_u8).cycle()) {
-        let person = Person { token, unseen: 2 * weighting::UNSEEN_UNITS, ..Person::FIRST };
-        let row = DerivedRow::default().with(Dimension::Day, day).with(Dimension::Segment, VISITOR);
+        let person =
+            Person { token, silence: silence::Silence::of(0.25, 1.0, 0.0), ..Person::FIRST };
+        let row = DerivedRow::default()
+            .with(Dimension::Day, day)
+            .with(Dimension::Segment, VISITOR)
+            .traced(silence::Trace::Glimpse, &layout::TRACE_OF_STAY);
         tally.add(person, &[row.pack(); 3].into_iter());
     }
     let counts = tally.into_counters().tables.remove(0).whole();
@@ -31,6 +35,6 @@ fn footfall(visitors: u32) -> (u64, u64) {
 
 #[test]
 fn a_headcount_reads_one_person_and_never_reaches_the_gate() {
-    assert_eq!(footfall(49), (49, 245));
-    assert_eq!(footfall(2_000), (2_000, 10_000), "those who are counted later inherit no days");
+    assert_eq!(footfall(49), (49, 784));
+    assert_eq!(footfall(2_000), (2_000, 32_000), "those who are counted later inherit no days");
 }

@@ -35,6 +35,9 @@ const BEARABLE: f64 = 0.8;
 /// The price of a table that repeats another. It is not drawn, but every table of a plan has a mechanism.
 const REPEATED_NANO: f64 = 1_000.0;
 
+/// The share of the budget for the quality figures of the residents. By default it leaves a noise of about 45 people.
+const KINDS_OF_CUSTOMER: f64 = 0.012;
+
 /// A table with its offers.
 struct Valued {
     demand: Demand,
@@ -129,10 +132,10 @@ impl<'own> Market<'own> {
                 worth_of_people: weight * of_people,
                 worth_of_sum: weight,
                 sums: &sums,
+                sums_by_one_factor: own.product.view == View::Routine,
             });
             let needs_sum = own.product.properties().counts_non_residents()
-                || own.product.view == View::Routine
-                || limits.pooling.is_some();
+                || limits.pooling.is_some() && own.product.view != View::Routine;
             let main_sum = sums.first().copied().filter(|_| needs_sum);
             let was_empty = shown.is_some_and(|it| it.cells.is_empty());
             let is_established = shown.is_some_and(|it| it.is_established);
@@ -157,10 +160,12 @@ impl<'own> Market<'own> {
 
     /// The price of a family's quality figures. Bounds are measured from all people together, so more of them need less.
     fn quality(&self, product: &str) -> f64 {
-        // The first residents must measure consent even if the operator turns out to be small.
-        let may_be_small = Properties::of(product).is_base_of_weights && self.facts.size.is_none();
-        let share = if may_be_small { 1.0 } else { 0.7 / self.setting.size.people.sqrt() };
-        self.budget * share.clamp(0.000_2, 0.002_5)
+        let share = (0.7 / self.setting.size.people.sqrt()).clamp(0.000_2, 0.002_5);
+        if !Properties::of(product).is_base_of_weights {
+            return self.budget * share;
+        }
+        // The residents also measure the kinds of customer in each district, which is no larger for a large operator.
+        self.budget * KINDS_OF_CUSTOMER
     }
 
     /// The rate at which the products ask for about the whole budget, and the factor that makes it fit exactly.

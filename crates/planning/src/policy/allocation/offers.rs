@@ -14,6 +14,9 @@ const SUM_TIMES_MOST: f64 = 2.5;
 /// A sum that would be accurate for under a hundredth of the published people gets only that part of their price.
 const HOPELESS: f64 = 0.01;
 
+/// A factor is measured on all cells together, so a quarter of their price is enough.
+const ONE_FACTOR: f64 = 0.25;
+
 /// The prices of a table, in billionths, and what they buy.
 pub(super) struct Offer {
     pub people: f64,
@@ -36,6 +39,8 @@ pub(super) struct Terms<'own> {
     pub worth_of_people: f64,
     pub worth_of_sum: f64,
     pub sums: &'own [SumBound],
+    /// Whether a sum is its cell's people times a factor that is measured once for the table.
+    pub sums_by_one_factor: bool,
 }
 
 /// The offers of a table, the cheapest first; one at least.
@@ -68,6 +73,11 @@ impl Terms<'_> {
         let needed = self.demand.needed(self.floor, people / 1e9);
         let (mut worth, mut sums) = (self.worth_of_people * self.demand.worth(needed), Vec::new());
         for bound in self.sums {
+            if self.sums_by_one_factor {
+                worth += self.worth_of_sum * self.demand.worth(needed);
+                sums.push(ONE_FACTOR * people);
+                continue;
+            }
             let rank = if sums.is_empty() { 1.0 } else { 0.5 };
             // Where the policy demands a low threshold, the sums get at least half of what that costs.
             let most = rank * (SUM_TIMES_MOST * tried).max(people / 2.0);

@@ -12,7 +12,7 @@ use super::summary::sparse_tables;
 
 const UNPLANNED: &str =
     "some tables were neither measured nor charged; `quorate release plan PRODUCT` names them";
-const SPARSE: &str = "a table is withheld, because fewer than half of its groups had enough people";
+const SPARSE: &str = "a table is withheld, because too few of its groups had enough people";
 const HIDDEN_SUMS: &str =
     "a sum is hidden in most cells; it needs more days, larger places or more importance";
 

@@ -47,7 +47,7 @@ fn table(outcomes: &[Outcome]) -> String {
     text
 }
 
-/// The tables that are withheld because fewer than half of their groups had enough people.
+/// The tables that are withheld because too few of their groups had enough people.
 pub(super) fn sparse_tables(manifest: &Manifest) -> Vec<&str> {
     let tables = manifest.marginals.iter().filter(|it| it.left_out && it.cells_in_code_list > 0);
     tables.map(|it| it.name.as_str()).collect()
@@ -76,7 +76,7 @@ fn describe(outcome: &Outcome) -> String {
     let left_out = match left_out[..] {
         [] => String::new(),
         _ => format!(
-            "  not published as a whole: {}, because fewer than half of their groups had enough people; without them \
+            "  not published as a whole: {}, because too few of their groups had enough people; without them \
              in the policy the others would have less noise\n",
             left_out.join(", ")
         ),

@@ -120,7 +120,7 @@ fn stays_in(diary: &Diary, contains: impl Fn(usize) -> bool) -> Vec<Stay> {
 }
 
 fn segment(diary: &Diary, work: Option<usize>, contains: impl Fn(usize) -> bool) -> &'static str {
-    if contains(diary.home) {
+    if contains(diary.home) && !diary.is_outsider {
         "resident"
     } else if work.is_some_and(contains) {
         "worker"

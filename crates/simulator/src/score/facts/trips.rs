@@ -10,18 +10,21 @@ use crate::score::town::Position;
 /// A shorter way is no trip.
 const TRIP_KM_MIN: f64 = 0.5;
 
+/// A nearer workplace makes no commuter.
+const COMMUTE_KM_MIN: f64 = 1.0;
+
 struct Trip<'diary> {
     from: &'diary Stay,
     to: &'diary Stay,
     km: f64,
 }
 
-/// Each change of place, also one at midnight, when a run of night shifts begins or ends.
+/// Each change of place, also one at midnight: unless the world is varied, a run of night shifts begins and ends then.
 fn trips<'diary>(scene: &Scene, diary: &'diary Diary) -> impl Iterator<Item = Trip<'diary>> {
     let moves = diary
         .stays
         .array_windows()
-        .filter(|[from, to]| from.spot != to.spot && to.day <= from.day + 1);
+        .filter(|[from, to]| !diary.is_outsider && from.spot != to.spot && to.day <= from.day + 1);
     moves.filter_map(|[from, to]| {
         let km = scene.position(from.spot).distance_km(scene.position(to.spot));
         (km >= TRIP_KM_MIN).then_some(Trip { from, to, km })
@@ -61,7 +64,11 @@ pub(super) fn each_trip(scene: &Scene, diary: &Diary, table: &mut Counter) {
 }
 
 pub(super) fn commute(scene: &Scene, diary: &Diary, table: &mut Counter) {
-    let Some(work) = workplace(scene, diary) else {
+    let is_commute = |work: &usize| {
+        !diary.is_outsider
+            && scene.position(diary.home).distance_km(scene.position(*work)) >= COMMUTE_KM_MIN
+    };
+    let Some(work) = workplace(scene, diary).filter(is_commute) else {
         return;
     };
     table.count_people_as_rows();

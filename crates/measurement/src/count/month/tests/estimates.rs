@@ -2,10 +2,10 @@
 
 use super::*;
 use crate::count::headcount::{Headcount, SeenInCell};
-use crate::count::weighting::{WEIGHT_UNITS, prior_weight_of_trip, unseen};
+use crate::count::weighting::WEIGHT_UNITS;
 
 fn resident(token: u32) -> Person {
-    Person { token, sector: sector(0).into(), unseen: unseen(7.5), ..Person::FIRST }
+    Person { token, sector: sector(0).into(), silence: Silence::of(7.5, 1.0, 0.0), ..Person::FIRST }
 }
 
 /// The rows of somebody who lives at mast 0.
@@ -64,15 +64,6 @@ fn a_silent_day_off_does_not_become_a_working_day() {
 }
 
 #[test]
-fn as_many_come_back_from_work_as_go_there() {
-    let [there, back] = rows(View::Trip, 0, &["0:00-7:30@0 8:00-14:00@6 14:30-24:00@0"])[..] else {
-        panic!("two trips")
-    };
-    let [there, back] = [there, back].map(|trip| prior_weight_of_trip(trip, 3.0));
-    assert!(there > 1.2 && (there - back).abs() < 1e-9, "{there}, {back}");
-}
-
-#[test]
 fn a_visit_near_home_also_stands_for_those_that_pass_for_echoes() {
     let mut ground = (*ground(3..4)).clone();
     let apart = ground.network.masts().iter().map(|mast| Mast { near: Vec::new(), ..mast.clone() });
@@ -90,8 +81,8 @@ fn a_visit_near_home_also_stands_for_those_that_pass_for_echoes() {
         seen.add(*rows.first()?, 0);
         Some(10 * Headcount::OfMonth.amount(Measure::Rows, resident(7), seen) / WEIGHT_UNITS)
     };
-    assert_eq!(["?11:00-11:05@6", "11:00-12:00@6"].map(&mut tenths), [Some(15), Some(15)]);
-    assert_eq!(["?11:00-11:05@1", "11:00-12:00@1"].map(&mut tenths), [None, Some(30)]);
+    assert_eq!(["?11:00-11:05@6", "11:00-12:00@6"].map(&mut tenths), [Some(16), Some(10)]);
+    assert_eq!(["?11:00-11:05@1", "11:00-12:00@1"].map(&mut tenths), [None, Some(28)]);
 }
 
 #[test]

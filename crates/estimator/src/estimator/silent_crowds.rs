@@ -1,0 +1,151 @@
+//! Adds the silent part of a crowd to the daily series, in which a phone without an event stays at home.
+//!
+//! 1. A place has a *crowd* at an instant that lies far above the same instant of like dates.
+//! 2. The shorter a crowd stays, the less of it is seen. One that shows at a single part of the day is short.
+//! 3. Footfall weighs each visit by how it was seen. Once it is published, its own rise on that date gives the size.
+//!
+//! Example: 6,000 are counted at 22:00 for a usual 5,000, and hardly more than usual at 18:00. With 40 % of trips unseen,
+//! the 1,000 stand for 1 + 4 × 0.4 / 0.6 = 3.7 times as many, or for half to twice that.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use error::Result;
+use jiff::civil::Date;
+use publication::dimension::{Dimension, dayparts};
+use publication::{Ratio, View};
+
+use super::crowds_next_door::Turnout;
+use super::{Estimator, Layout};
+use crate::estimate::Estimate;
+use crate::measure::VISITS;
+use crate::published::Basis;
+use crate::quantity::{Quantity, Source};
+use crate::request::{Request, When};
+
+/// The share of unseen trips until it is measured: that of call records.
+const UNSEEN_UNKNOWN: f64 = 0.45;
+
+/// A crowd that is there at two instants so many hours apart is a long one.
+const LONG_HOURS: u8 = 4;
+
+/// The turnouts of one place, by the hour of their instant and by date.
+type Instants = BTreeMap<u8, BTreeMap<Date, Turnout>>;
+
+fn hour_of(label: &str) -> Option<u8> {
+    label.parse().ok().or_else(|| dayparts::middle(label))
+}
+
+impl Estimator<'_> {
+    /// Raises the cells of present people by place, date and time, and leaves any other table as it is.
+    pub(super) fn add_silent_crowds(
+        &self,
+        layout: &Layout<'_>,
+        cells: &mut [Estimate],
+    ) -> Result<()> {
+        let &[key, Dimension::Day, Dimension::Daypart | Dimension::Hour] = layout.keys() else {
+            return Ok(());
+        };
+        let Some(inference) =
+            layout.release.inference.as_ref().filter(|inference| inference.view == View::Present)
+        else {
+            return Ok(());
+        };
+        let unseen = inference.density().map_or(UNSEEN_UNKNOWN, |density| density.unseen.min(0.7));
+        let (chosen, instants) = (&self.model.chosen, self.read_instants(layout, cells)?);
+        for Estimate { labels, quantity, .. } in cells {
+            let (Some(quantity), Ok(date), Some(hour)) =
+                (quantity, labels[1].parse::<Date>(), hour_of(&labels[2]))
+            else {
+                continue;
+            };
+            let of_date = || {
+                instants
+                    .get(&labels[0])
+                    .into_iter()
+                    .flatten()
+                    .filter_map(|(hour, dates)| Some((*hour, *dates.get(&date)?)))
+            };
+            let Some((_, turnout)) = of_date().find(|(other, _)| *other == hour) else { continue };
+            // Noise is in the usual people too, and a month has many instants at which it may run high.
+            let ordinary = (chosen.ordinary_instant * turnout.usual).hypot(1.2 * turnout.noise);
+            let sureness = (2.0 * (turnout.excess() / ordinary - 1.0)).min(1.0);
+            if sureness <= 0.0 {
+                continue;
+            }
+            let most_among = |hours_apart: u8| {
+                of_date()
+                    .filter(|(other, _)| other.abs_diff(hour) >= hours_apart)
+                    .map(|(_, other)| other.excess())
+                    .fold(0.0, f64::max)
+            };
+            let (peak, at_other_hours) = (most_among(0), most_among(LONG_HOURS));
+            // Departures are drawn within silences, so a short crowd shows faintly before it comes. That is left as seen.
+            let balance = (turnout.excess().min(at_other_hours) - turnout.noise / 2.0) / peak;
+            let longness = (4.0 * balance - 1.6).clamp(0.0, 1.0);
+            let is_faint = turnout.excess() < peak / 2.0;
+            let constant = longness * chosen.long_crowd + (1.0 - longness) * chosen.short_crowd;
+            let mut gain = 1.0 + constant * unseen / (1.0 - unseen);
+            let mut error = chosen.crowd_by_length;
+            let by_footfall = self
+                .rise_of_footfall(key, &labels[0], date)?
+                .map(|rise| rise / (1.0 - chosen.crowd_lost) / peak);
+            // More than that are people who come and go all day.
+            if let Some(measured) =
+                by_footfall.filter(|measured| (1.0..gain * error).contains(measured))
+            {
+                (gain, error) = (measured, chosen.crowd_by_footfall);
+            }
+            let added = |gain: f64| (gain - 1.0) * turnout.excess() / turnout.people;
+            let likely = if is_faint { 0.0 } else { sureness * added(gain) };
+            let least = if is_faint || sureness < 1.0 { added(0.0) } else { added(gain / error) };
+            let source = Source::named("silent crowd").of(&labels[0]).of(&labels[1]);
+            let whole = Quantity::exact(1.0 + likely).with_error(
+                source,
+                likely - least,
+                added(gain * error * (1.0 + turnout.noise / peak)) - likely,
+            );
+            *quantity = quantity.combine(&whole, |people, whole| people * whole);
+        }
+        Ok(())
+    }
+
+    /// The customers at all instants of the places of some cells.
+    fn read_instants(
+        &self,
+        layout: &Layout<'_>,
+        cells: &[Estimate],
+    ) -> Result<BTreeMap<String, Instants>> {
+        let published = cells.iter().filter(|cell| cell.quantity.is_some());
+        let places =
+            Vec::from_iter(published.map(|cell| cell.labels[0].as_str()).collect::<BTreeSet<_>>());
+        let mut seen = BTreeMap::<String, BTreeMap<u8, Vec<(Date, Ratio)>>>::new();
+        for mut cell in self.whole_cells(layout, layout.reading.column, &places)? {
+            if let (Ok(date), Some(hour), Some(measured)) =
+                (cell.labels[1].parse(), hour_of(&cell.labels[2]), cell.measured)
+            {
+                seen.entry(cell.labels.swap_remove(0))
+                    .or_default()
+                    .entry(hour)
+                    .or_default()
+                    .push((date, measured.interval));
+            }
+        }
+        let instants = |hours: BTreeMap<u8, _>| {
+            hours.into_iter().map(|(hour, dates)| (hour, self.turnouts_of(dates))).collect()
+        };
+        Ok(seen.into_iter().map(|(place, hours)| (place, instants(hours))).collect())
+    }
+
+    /// How many more customers than usual visited a place on a date, if the reader may know.
+    fn rise_of_footfall(&self, key: Dimension, place: &str, date: Date) -> Result<Option<f64>> {
+        let mut request = Request::new(&VISITS).during(When::Days(vec![date])).only(key, [place]);
+        request.basis = Basis::Customers;
+        let layouts = self.choose(&request, None)?;
+        let Some(layout) = layouts.iter().find(|layout| layout.keys() == [key, Dimension::Day])
+        else {
+            return Ok(None);
+        };
+        let turnouts = self.read_turnouts(layout, layout.reading.column, &[place])?;
+        Ok(turnouts.get(place).and_then(|dates| dates.get(&date)).map(Turnout::excess))
+    }
+}
