@@ -31,6 +31,9 @@ fn truth(world: &World, file: &str, key: impl Fn(&Record) -> Option<Vec<&str>>) 
 
 /// How far the true customers of a table's cells, times their weights, are from the true adults, as a share of these;
 /// and the same with one weight for all cells.
+///
+/// The true customers include those whose phones left no event, whom no table counts. So both are scaled to the true
+/// total, and [`present_over_true`] checks the level.
 fn errors(folder: &Path, (level, keys): (&str, &[&str]), truth: &Truth) -> [f64; 2] {
     let rows = read(&folder.join("weighted.csv"));
     let cell = |row: &Record| {
@@ -41,10 +44,26 @@ fn errors(folder: &Path, (level, keys): (&str, &[&str]), truth: &Truth) -> [f64;
         rows.iter().filter(|it| it["level"] == level).filter_map(cell).collect();
     assert!(cells.len() >= 5, "{level}: {cells:?}");
     let [customers, adults] = [0, 1].map(|at| cells.iter().map(|it| it.1[at]).sum::<f64>());
+    let level = adults / cells.iter().map(|(weight, truth)| weight * truth[0]).sum::<f64>();
     [None, Some(adults / customers)].map(|one| {
-        cells.iter().map(|(own, it)| (one.unwrap_or(*own) * it[0] - it[1]).abs()).sum::<f64>()
-            / adults
+        let error = |(weight, [customers, adults]): &(f64, [f64; 2])| {
+            (one.unwrap_or(level * weight) * customers - adults).abs()
+        };
+        cells.iter().map(error).sum::<f64>() / adults
     })
+}
+
+/// The published adults of an average day over the true ones, whose table is a sum of two days.
+fn present_over_true(folder: &Path, by_hour: &Truth) -> f64 {
+    let (mut published, mut adults) = (0.0, 0.0);
+    for row in read(&folder.join("weighted.csv")) {
+        let truth = by_hour.get(&vec![row["present_in"].clone(), row["hour"].clone()]);
+        if let (Some(truth), Ok(figure)) = (truth, row["average_day_weighted"].parse::<f64>()) {
+            published += figure;
+            adults += truth[1] / 2.0;
+        }
+    }
+    published / adults
 }
 
 fn release(world: &World, product: &str) -> PathBuf {
@@ -108,6 +127,9 @@ fn weights_add_at_most_five_per_cent_of_error_to_present_people_and_to_flows() {
         ),
     ];
     assert!(found.iter().all(|it| it[0] < 0.05) && found[0][1] > 0.15, "{found:?}");
+    // A fifth of the phones leave no event in these two days.
+    let level = present_over_true(&present, &by_hour);
+    assert!((0.9..1.1).contains(&level), "{level}");
 
     // SQL, exports and the page have the figures of the file.
     let rows = read(&trips.join("weighted.csv"));

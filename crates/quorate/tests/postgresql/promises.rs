@@ -106,7 +106,8 @@ impl Life {
             Step::MarkPlace => {
                 model.has_clinic = true;
                 let reply = town.run(&format!("sensitive add {} --radius 50", MASTS[CLINIC]));
-                self.check_named(&reply, &["footfall", "daily_presence"]);
+                // Residents and audiences read places too, for the homes of customers without an address.
+                self.check_named(&reply, &PRODUCTS);
             }
             Step::Release(release) => {
                 let made = town.run(&format!(

@@ -95,14 +95,8 @@ impl Demand {
         let bound = if family.is_on_rows(table) { f64::from(family.limit.cells()) } else { 1.0 };
         let is_measured = family.quality.is_some() && family.is_on_rows(table) && bound > 1.0;
         let limit = if is_measured && rows <= float(clip::WHOLE) { rows } else { bound };
-        let each = if view == View::Present && family.rows.contains(&Dimension::Day) {
-            0.8
-        } else if view == View::Presence && family.rows.contains(&Dimension::Hour) {
-            // Most phones are used in few of the hours that the bound allows for.
-            0.15
-        } else {
-            0.4
-        };
+        let each =
+            if view == View::Present && family.rows.contains(&Dimension::Day) { 0.8 } else { 0.4 };
         let all = setting.size.people * reach(view) * (each * bound.min(rows)).max(1.0);
         let (typical, spread) = (all / groups, f64::sqrt(spread));
         match shown {

@@ -68,7 +68,7 @@ fn every_product_but_migration_is_monthly_and_all_fit_whatever_the_size() {
 }
 
 #[test]
-fn a_small_operator_gets_fewer_and_coarser_tables_but_all_of_residents_and_audiences() {
+fn a_small_operator_gets_fewer_and_coarser_tables_but_those_of_the_first_three_products() {
     let policy = catalogue(&[]).1.unwrap();
     let [small, large] = [100_000, 27_000_000].map(|it| policy.allocated(october(), &of_size(it)));
     let has =
@@ -95,8 +95,7 @@ fn a_small_operator_gets_fewer_and_coarser_tables_but_all_of_residents_and_audie
         });
         each.collect::<Vec<_>>()
     };
-    assert_eq!(names(&small, "presence"), ["district_daypart_day_type"]);
-    for own in fixed.products.iter().filter(|own| own.product.name != "presence") {
+    for own in &fixed.products {
         assert_eq!(layout(own), layout(small.product(own.product.name).unwrap()));
     }
 }

@@ -18,7 +18,8 @@ fn footfall_weighs_who_was_seldom_seen_and_its_quorum_is_of_those_who_were() {
         .replace("\"0.0006", "\"0.05")
         .replace("\"0.0012", "\"0.05");
     std::fs::write(policy, prices).unwrap();
-    // On a Saturday, 1,000 are seen once in Leeds and 49 in Bristol. Each stands for five people of that day.
+    // On a Saturday, 1,000 are seen once in Leeds and 49 in Bristol. Each is silent for most of that day,
+    // and stands for about eight people.
     let day = |person| {
         night(person, 0).into_iter().chain([seen(person, 13, 1 + usize::from(person >= 1_000))])
     };
@@ -30,7 +31,7 @@ fn footfall_weighs_who_was_seldom_seen_and_its_quorum_is_of_those_who_were() {
         let row =
             rows.iter().find(|row| row["level"] == table && row["present_in"] == "LS1").unwrap();
         let [seen, all] = ["people", sum].map(|column| row[column].parse::<u32>().unwrap());
-        assert!((550..1_000).contains(&seen) && (3 * seen..7 * seen).contains(&all), "{row:?}");
+        assert!((550..1_000).contains(&seen) && (6 * seen..11 * seen).contains(&all), "{row:?}");
     }
 }
 
