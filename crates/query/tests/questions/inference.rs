@@ -99,7 +99,7 @@ fn the_first_sum_of_a_month_pays_for_the_calibration_and_later_figures_take_it()
     let own = first.inference.clone().unwrap();
     assert_eq!(
         (first.method.get(), first.rho.as_str(), own.paid_for_calibration),
-        (3, "0.08", true)
+        (4, "0.08", true)
     );
     assert_eq!(own.calibration.as_ref().unwrap().rho, "0.004");
     let sum = &first.marginals[0].sums[0];
