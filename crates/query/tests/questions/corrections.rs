@@ -80,21 +80,24 @@ fn manifests_name_the_constants_that_correct_them() {
 }
 
 #[test]
-fn an_earlier_answer_stays_free_and_identical_and_so_do_its_people_when_sums_are_added() {
+fn an_earlier_answer_stays_free_and_identical_and_gets_no_sums_of_another_method() {
     let (operator, printed) = earlier();
     for (shown, expected) in [Shown::Intervals, Shown::Ranges].into_iter().zip(&printed) {
         let again = ask(&operator, BY_DISTRICT, "50", shown);
         assert_eq!((&again.rows, again.is_free), (expected, true));
     }
     let with_sum = BY_DISTRICT.replace(" FROM", ", COUNT(*) AS stays FROM");
-    let extended = ask(&operator, &with_sum, "50", Shown::Intervals);
-    assert!(extended.manifest.extends.is_some());
-    assert_eq!(extended.rows[1]["people"].as_i64().unwrap(), printed[0][1]["people"]);
+    // Its method found other stays, so the question with a sum is measured anew.
+    assert!(ask(&operator, &with_sum, "50", Shown::Intervals).manifest.extends.is_none());
+    let again = ask(&operator, BY_DISTRICT, "50", Shown::Intervals);
+    assert_eq!((&again.rows, again.is_free), (&printed[0], true));
 }
 
 #[test]
 fn a_new_answer_is_corrected_alike_whether_it_is_grouped_or_filtered() {
     let (operator, _) = earlier();
+    // The stored calibration is of an earlier method, and the first sum pays for a new one.
+    ask(&operator, "SELECT COUNT(*) AS stays FROM stay", "50", Shown::Customers);
     let filtered = for_each_customer(&operator, VISITORS);
     let grouped = for_each_customer(&operator, GROUPED);
     let is_near = |found: f64, expected: f64, share: f64| (found / expected - 1.0).abs() < share;

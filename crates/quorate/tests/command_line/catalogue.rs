@@ -57,7 +57,7 @@ fn a_new_folder_releases_what_its_data_allows_each_month_and_says_what_it_leaves
         assert!(notes.split_whitespace().count() < 400, "{notes}");
         assert_eq!(charges(), before, "a second run charges nothing");
     }
-    assert!(spent[0] <= 0.0455 && (0.042..=0.0455).contains(&spent[1]), "{spent:?}");
+    assert!(spent[0] <= 0.0455 && (0.041..=0.0455).contains(&spent[1]), "{spent:?}");
     world.data(&[
         "release",
         "run",

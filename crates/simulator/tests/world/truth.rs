@@ -63,7 +63,9 @@ fn everybody_is_a_resident_once_and_every_trip_has_its_way_back() {
     let sum = |name: &str, at: usize, label: &str| -> u64 {
         rows(name).iter().filter(|it| it.0[at] == label).map(|it| it.1).sum()
     };
-    assert_eq!(sum("stays.csv", 1, "resident"), summary.people);
+    // A few per cent of a varied world's customers do not live in it with a phone in use.
+    let residents = sum("stays.csv", 1, "resident");
+    assert!((summary.people * 94 / 100..summary.people).contains(&residents), "{residents}");
     let commuters: u64 = rows("commutes.csv").iter().map(|it| it.1).sum();
     assert!((1..commuters).contains(&sum("stays.csv", 1, "worker")) && commuters < summary.people);
     assert!(sum("trips.csv", 3, "home_work") >= 2 * commuters);
@@ -73,11 +75,11 @@ fn everybody_is_a_resident_once_and_every_trip_has_its_way_back() {
     let total = |name: &str| rows(name).iter().map(|it| it.1).sum::<u64>();
     assert_eq!(sum("lengths.csv", 0, "home_work"), sum("trips.csv", 3, "home_work"));
     assert_eq!(total("lengths.csv"), total("trips.csv"));
-    assert!((summary.people * 9 / 10..=summary.people).contains(&total("radii.csv")));
+    assert!((residents * 9 / 10..=residents).contains(&total("radii.csv")));
     assert!((1..total("trips.csv")).contains(&total("passers.csv")));
     // Stays fill the days, but for the ways, the days abroad and those without a contract.
     let minutes = rows("dwell.csv").into_iter().map(|it| it.0[1].parse::<u64>().unwrap() * it.1);
-    let all = summary.people * u64::from(world.days) * 24 * 60;
+    let all = residents * u64::from(world.days) * 24 * 60;
     assert!((all * 9 / 10..all).contains(&minutes.sum()));
 }
 

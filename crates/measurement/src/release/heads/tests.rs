@@ -72,6 +72,8 @@ fn people_and_headcounts_beside_pools_have_the_noise_of_the_floor_together() {
     pools.tables.insert("pooled".to_owned(), Arc::new(without_places));
     plan.families.push(pooled);
     plan.codes = plan.codes.with_pools(pools);
+    // Commuters' headcounts are derived from their people; those of stays are drawn for each cell.
+    plan.view = publication::View::Stay;
 
     let rows = Sum { measure: Measure::Rows, cap: None, most: Some(1), rho: price(5), days: None };
     let (cap, days) = (Some(DAYS.into()), Some([DAYS, 0]));

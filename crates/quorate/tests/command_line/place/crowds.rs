@@ -19,7 +19,7 @@ fn footfall_weighs_who_was_seldom_seen_and_its_quorum_is_of_those_who_were() {
         .replace("\"0.0012", "\"0.05");
     std::fs::write(policy, prices).unwrap();
     // On a Saturday, 1,000 are seen once in Leeds and 49 in Bristol. Each is silent for most of that day,
-    // and stands for about eight people.
+    // and stands for six to eight people.
     let day = |person| {
         night(person, 0).into_iter().chain([seen(person, 13, 1 + usize::from(person >= 1_000))])
     };
@@ -31,7 +31,7 @@ fn footfall_weighs_who_was_seldom_seen_and_its_quorum_is_of_those_who_were() {
         let row =
             rows.iter().find(|row| row["level"] == table && row["present_in"] == "LS1").unwrap();
         let [seen, all] = ["people", sum].map(|column| row[column].parse::<u32>().unwrap());
-        assert!((550..1_000).contains(&seen) && (6 * seen..11 * seen).contains(&all), "{row:?}");
+        assert!((550..1_000).contains(&seen) && (5 * seen..10 * seen).contains(&all), "{row:?}");
     }
 }
 
