@@ -27,6 +27,11 @@ pub(crate) struct Day {
 /// Milliseconds of an hour.
 pub(crate) const HOUR_MS: u32 = 3_600_000;
 
+/// Days of the week from Monday, 1.
+pub(crate) const WEDNESDAY: i8 = 3;
+pub(crate) const FRIDAY: i8 = 5;
+pub(crate) const SATURDAY: i8 = 6;
+
 impl Day {
     /// The hours, each with its first moment.
     pub fn slots(&self) -> impl Iterator<Item = (u32, u8)> {

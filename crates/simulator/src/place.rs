@@ -6,7 +6,7 @@
 
 use crate::chance::{Purpose, stream, whole};
 use crate::customers::{Customer, Hours, Role, Tie};
-use crate::day::Day;
+use crate::day::{Day, SATURDAY, WEDNESDAY};
 use crate::land::Land;
 use crate::settings::World;
 use crate::variety::{hours_in_town, regular_hours};
@@ -194,8 +194,3 @@ impl Plan {
         if to != self.home && inside != self.at_night { to } else { self.home }
     }
 }
-
-/// Days of the week from Monday, 1.
-const WEDNESDAY: i8 = 3;
-pub(crate) const FRIDAY: i8 = 5;
-pub(crate) const SATURDAY: i8 = 6;

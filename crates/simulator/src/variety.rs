@@ -10,9 +10,8 @@ use fastrand::Rng;
 
 use crate::chance::{Purpose, stream};
 use crate::customers::{Customer, Hours, Role, Tie};
-use crate::day::Day;
+use crate::day::{Day, FRIDAY, SATURDAY};
 use crate::land::Land;
-use crate::place::{FRIDAY, SATURDAY};
 use crate::settings::World;
 
 /// In the place of a cell's number: this bit and the code of a country.

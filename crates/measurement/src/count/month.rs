@@ -10,7 +10,6 @@ mod anchors;
 mod clock;
 mod journeys;
 mod migration;
-mod nights;
 mod places;
 mod present;
 mod rows;

@@ -7,11 +7,22 @@
 use vault::stay::SPELLS_MAX;
 
 use super::layout::{TRACE_OF_STAY, TRACE_OF_TRIP, take};
-use super::weighting::{CONSTANT_UNITS, UNSEEN_UNITS, whole};
+
+/// The units of u in one.
+pub const UNSEEN_UNITS: u16 = 4_096;
+
+/// The units of c in one.
+pub(super) const CONSTANT_UNITS: u16 = 100;
 
 /// Weights grow no further for a phone that is used, or is on, less often than on one day in four.
 const SPELLS_MIN: f64 = 0.25;
 const SHARE_ON_MIN: f64 = 0.25;
+
+/// The nearest integer.
+#[expect(clippy::as_conversions, clippy::cast_possible_truncation, reason = "it saturates")]
+pub(crate) fn whole(value: f64) -> i32 {
+    value.round() as i32
+}
 
 /// How a visit was seen, which says what it may stand for. A trip has the later of the traces at its ends.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]

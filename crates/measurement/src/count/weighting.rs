@@ -14,6 +14,9 @@ use serde::{Deserialize, Serialize};
 
 use super::derived_row::{NO_HOUR, PASSER, RESIDENT, bits, take};
 use super::person::Person;
+pub(super) use super::silence::CONSTANT_UNITS;
+pub use super::silence::UNSEEN_UNITS;
+pub(crate) use super::silence::whole;
 use super::silence::{Silence, Trace};
 
 /// The groups of trips: by daypart those under 10 km, and then the longer ones.
@@ -21,12 +24,6 @@ pub const TRIP_GROUPS: usize = 10;
 
 /// Those and the groups of stays, by length.
 pub const GROUPS: usize = TRIP_GROUPS + 6;
-
-/// The units of u in one.
-pub const UNSEEN_UNITS: u16 = 4_096;
-
-/// The units of c in one.
-pub(super) const CONSTANT_UNITS: u16 = 100;
 
 /// The units of a weight in one: those of u times those of c.
 pub const WEIGHT_UNITS: u64 = 409_600;
@@ -72,12 +69,6 @@ impl Constants {
         let units = whole(constant.clamp(0.0, CONSTANT_MAX) * f64::from(CONSTANT_UNITS));
         u16::try_from(units).unwrap_or_default()
     }
-}
-
-/// The nearest integer.
-#[expect(clippy::as_conversions, clippy::cast_possible_truncation, reason = "it saturates")]
-pub(crate) fn whole(value: f64) -> i32 {
-    value.round() as i32
 }
 
 /// The group of a packed trip or stay; a pass has none, and nor has a morning at home.

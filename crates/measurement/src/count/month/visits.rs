@@ -6,13 +6,15 @@
 //! draws each departure within the silence before the next visit; at night only where a sighting suggests it (`nights`).
 //! Guarantee: a visit is at a place where the person was seen. Proof: ../tally.md. Source: products §10.
 
+mod nights;
+
 use std::ops::Range;
 
 use reference::coin;
 
+use self::nights::NightEvidence;
 use super::anchors::{Anchors, Hours};
 use super::clock::{Clock, Errand};
-use super::nights::NightEvidence;
 use super::places::Places;
 use super::ways::{Way, Ways};
 use super::{Ground, Sighting};

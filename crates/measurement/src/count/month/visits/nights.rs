@@ -3,12 +3,12 @@
 //!
 //! A departure stays between 00:00 and 06:00 only if a sighting suggests it. Few phones are used then, so such a trip
 //! stands for many. Somebody seen at work at 06:10 on one day may have left at 05:30 on all; somebody never seen there
-//! before 08:00 leaves after 06:00. Proof: ../tally.md. Source: products §10.
+//! before 08:00 leaves after 06:00. Proof: ../../tally.md. Source: products §10.
 
 use vault::stay::HOUR_STEPS;
 
-use super::Sighting;
-use super::visits::{Inference, Visit};
+use super::{Inference, Visit};
+use crate::count::month::Sighting;
 use crate::count::silence::Trace;
 
 /// What says that a trip was made at night.
