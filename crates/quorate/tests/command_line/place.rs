@@ -351,10 +351,8 @@ fn a_catchment_of_some_districts_has_no_base_and_says_whom_it_leaves_out() {
     fs::write(&path, &text).unwrap();
     assert!(world.refused(&["policy", "check"], 3, "P03").contains("table `lad`"));
     fs::write(&path, text.rsplit_once("[[family]]").unwrap().0).unwrap();
-    // The first 3,000 have no address, and are seen all day but never at night.
-    let by_day =
-        (0..3_000).flat_map(|person| (8..20).map(move |hour| (person, hour, 0, "data_start,0,1")));
-    let events = by_day.chain((3_000..9_000).flat_map(|person| night(person, 0)));
+    // The first 3,000 have no address, and no event that would show a home.
+    let events = (3_000..9_000).flat_map(|person| night(person, 0));
     let folder = write(&world, date(2026, 2, 14), 9_000, events);
     let record = fs::read_to_string(folder.join("customers.csv")).unwrap();
     fs::write(folder.join("customers.csv"), record.replacen(TOWNS[0].0, "", 3_000)).unwrap();

@@ -70,7 +70,9 @@ fn everybody_is_a_resident_once_and_every_trip_has_its_way_back() {
     assert!((1..commuters).contains(&sum("stays.csv", 1, "worker")) && commuters < summary.people);
     assert!(sum("trips.csv", 3, "home_work") >= 2 * commuters);
     for (labels, _) in rows("trips.csv") {
-        assert_eq!(sum("trips.csv", 0, &labels[0]), sum("trips.csv", 1, &labels[0]));
+        // A night shift may begin before the first day, or end after the last.
+        let [out, back] = [0, 1].map(|end| sum("trips.csv", end, &labels[0]));
+        assert!(out.abs_diff(back) <= 5 + out / 50, "{labels:?}: {out} and {back}");
     }
     let total = |name: &str| rows(name).iter().map(|it| it.1).sum::<u64>();
     assert_eq!(sum("lengths.csv", 0, "home_work"), sum("trips.csv", 3, "home_work"));

@@ -72,10 +72,10 @@ fn people_and_headcounts_beside_pools_have_the_noise_of_the_floor_together() {
     pools.tables.insert("pooled".to_owned(), Arc::new(without_places));
     plan.families.push(pooled);
     plan.codes = plan.codes.with_pools(pools);
-    // Commuters' headcounts are derived from their people; those of stays are drawn for each cell.
-    plan.view = publication::View::Stay;
 
-    let rows = Sum { measure: Measure::Rows, cap: None, most: Some(1), rho: price(5), days: None };
+    // With a cap, commuters are drawn for each cell. Without one they are derived from its people.
+    let rows =
+        Sum { measure: Measure::Rows, cap: Some(1), most: Some(1), rho: price(5), days: None };
     let (cap, days) = (Some(DAYS.into()), Some([DAYS, 0]));
     let average = Sum { measure: Measure::AverageDay, cap, days, ..rows };
     let both = [rows, average];
@@ -96,7 +96,7 @@ fn people_and_headcounts_beside_pools_have_the_noise_of_the_floor_together() {
         let of_sums = table
             .sums
             .iter()
-            .map(|sum| precision(&sum.values, if sum.bound.is_some() { 1 } else { DAYS }));
+            .map(|sum| precision(&sum.values, if sum.measure == Measure::Rows { 1 } else { DAYS }));
         let together = (precision(&people, 1) + of_sums.sum::<f64>()).powf(-0.5);
         assert!((46.0..54.0).contains(&together), "people with a noise of {sigma}: {together}");
     }
