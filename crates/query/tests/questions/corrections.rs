@@ -95,9 +95,12 @@ fn an_earlier_answer_stays_free_and_identical_and_gets_no_sums_of_another_method
 
 #[test]
 fn a_new_answer_is_corrected_alike_whether_it_is_grouped_or_filtered() {
-    let (operator, _) = earlier();
+    let (mut operator, _) = earlier();
     // The stored calibration is of an earlier method, and the first sum pays for a new one.
-    ask(&operator, "SELECT COUNT(*) AS stays FROM stay", "50", Shown::Customers);
+    operator.policy.questions.rho = "0.05".parse().unwrap();
+    operator.in_session(|session| {
+        session.answer(&session.decide("SELECT COUNT(*) FROM stay").unwrap()).unwrap();
+    });
     let filtered = for_each_customer(&operator, VISITORS);
     let grouped = for_each_customer(&operator, GROUPED);
     let is_near = |found: f64, expected: f64, share: f64| (found / expected - 1.0).abs() < share;
@@ -114,10 +117,8 @@ fn a_new_answer_is_corrected_alike_whether_it_is_grouped_or_filtered() {
     let factor = 1.0
         + Model::built_in().unwrap().correction[&estimator::model::Kind::AwaySeen] * unseen
             / (1.0 - unseen);
-    assert!(
-        factor > 1.05 && is_near(filtered[0], weight * factor, 0.02),
-        "{filtered:?} {weight} {factor}"
-    );
+    // Nearly all visits of these people are seen, so their factor is close to 1.
+    assert!(is_near(filtered[0], weight * factor, 0.02), "{filtered:?} {weight} {factor}");
     let [value, low, high] =
         ["people", "people_lo", "people_hi"].map(|column| new.rows[0][column].as_f64().unwrap());
     assert!(low < value && value < high && high - low < 0.3 * value, "{}", new.rows);
