@@ -460,7 +460,10 @@ impl PartialEq for Measure {
 impl Counted {
     /// Whether cells that differ in a key may be put together.
     pub fn adds_over(&self, key: Dimension) -> bool {
-        self.parts.contains(&key)
+        // A day's visitor may have stays of several lengths, and is then in each of these bands.
+        let counts_twice =
+            key == D::Dwell && self.readings.iter().any(|reading| reading.column == AVERAGE_DAY);
+        self.parts.contains(&key) && !counts_twice
             || self.also_adds_over.contains(&key)
             || key == D::Day && self.over_days != OverDays::Distinct
     }

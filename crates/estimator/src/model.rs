@@ -69,6 +69,9 @@ pub struct Model {
     seen: Detail,
     weighted: Detail,
     pub(crate) chosen: Chosen,
+    /// The model for releases of version 3 of the method, which weighed silences in another way.
+    #[serde(skip)]
+    method_3: Option<Box<Self>>,
 }
 
 /// The tables `seen` and `weighted` of `constants.toml`, which explains each field.
@@ -88,6 +91,8 @@ struct Detail {
     small_place: f64,
     pair: f64,
     chance: f64,
+    #[serde(default)]
+    present_by_day: f64,
 }
 
 /// The table `adjustment`.
@@ -195,8 +200,14 @@ impl Model {
     /// # Errors
     /// A fault for any other text.
     pub fn parse(text: &str) -> Result<Self> {
-        let model: Self =
-            toml::from_str(text).map_err(|cause| Error::fault_from(Code::F20, cause))?;
+        let fault = |cause| Error::fault_from(Code::F20, cause);
+        let mut tables: toml::Table = toml::from_str(text).map_err(fault)?;
+        let of_method_3 = tables.remove("method_3");
+        let mut model: Self = tables.clone().try_into().map_err(fault)?;
+        if let Some(toml::Value::Table(fitted)) = of_method_3 {
+            tables.extend(fitted);
+            model.method_3 = Some(tables.try_into().map_err(fault)?);
+        }
         let shares =
             |detail: &Detail| detail.lasting_share + detail.cell_share + detail.passing_share;
         if shares(&model.seen).max(shares(&model.weighted)) > 1.0 {
@@ -209,8 +220,10 @@ impl Model {
     #[must_use]
     pub fn estimate(&self, origin: &Origin<'_>, cell: &Cell) -> Option<Quantity> {
         let measured = cell.measured?;
+        let model =
+            self.method_3.as_deref().filter(|_| origin.release.method.get() == 3).unwrap_or(self);
         let quantity = match Traits::of(origin, cell) {
-            Some(traits) => self.on_basis(origin, traits, measured, origin.noise(cell)),
+            Some(traits) => model.on_basis(origin, traits, measured, origin.noise(cell)),
             None => self.as_released(origin, cell, measured),
         };
         Some(with_error_of_weights(quantity, origin, cell))
@@ -263,6 +276,7 @@ impl Model {
             small_place,
             pair,
             chance,
+            present_by_day,
         } = *if traits.kind.is_weighted() { &self.weighted } else { &self.seen };
         let variance =
             |applies: bool, deviation: f64| if applies { deviation * deviation } else { 0.0 };
@@ -294,6 +308,7 @@ impl Model {
             of_band / 2.0
                 + of_kind * cell_share
                 + sparseness * variance(traits.is_at_weekend, weekend)
+                + sparseness * variance(traits.is_present_by_day, present_by_day)
                 + variance(traits.is_of_pair, pair),
             of_kind * passing_share + chance * chance * 100.0 / traits.customers,
             variance(traits.is_of_group, self.chosen.group / Z95),

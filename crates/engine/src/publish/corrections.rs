@@ -11,7 +11,7 @@ use publication::Manifest;
 const KEY: &str = "corrections";
 
 /// The `version` in the estimator's `constants.toml`; a test of the crate `query` compares the two.
-pub const VERSION: u32 = 1;
+pub const VERSION: u32 = 2;
 
 /// The version that a manifest names.
 #[must_use]

@@ -75,10 +75,10 @@ impl Break {
         let census = |release: &Manifest| {
             release.weights.as_ref().map(|weights| weights.population_hash.clone())
         };
-        let is_same_view =
-            now.inference.is_some() == before.inference.is_some() || now.product == before.product;
+        // Each product misses people in its own way, so nothing cancels between two of them.
+        let is_other_method = now.product != before.product || now.method_change(before).is_some();
         let obstacles = [
-            (Self::OtherMethod, is_same_view && now.method_change(before).is_some()),
+            (Self::OtherMethod, is_other_method),
             (Self::OtherSites, now.counts_other_visits(before)),
             (Self::OneWeighted, basis.of(now) != basis.of(before)),
             (Self::OtherCensus, basis.of(now) == Basis::Adults && census(now) != census(before)),

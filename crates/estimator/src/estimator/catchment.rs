@@ -2,9 +2,10 @@
 //!
 //! Brief visits from nearby are missed most often. So a home weighs a power of its nearness. If half of all visitors are
 //! not seen, a home 2 km away weighs 5^0.25 = 1.5 times as much as one at 10 km. Visitors of the districts next door are
-//! taken out (`next_door`).
+//! taken out (`next_door`), and those from beyond the geography belong to the whole (`outsiders`).
 
 mod next_door;
+mod outsiders;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -15,6 +16,7 @@ use publication::dimension::Dimension;
 use publication::pools::Pools;
 
 use self::next_door::NextDoor;
+use self::outsiders::Outsiders;
 use super::ratios::{Rest, unguarded_percentages};
 use super::{Estimator, Layout};
 use crate::estimate::{Estimate, State, Support};
@@ -57,6 +59,7 @@ pub(super) struct Homes<'model> {
     positions: BTreeMap<String, usize>,
     sees_all_places: bool,
     next_door: Option<NextDoor<'model>>,
+    outsiders: Outsiders,
     chosen: &'model Chosen,
 }
 
@@ -205,6 +208,7 @@ impl<'model> Homes<'model> {
             positions,
             sees_all_places: estimator.published.sees_all_places(),
             next_door: NextDoor::read(estimator, layout, of_places)?,
+            outsiders: Outsiders::read(estimator, layout, &request)?,
             chosen: &estimator.model.chosen,
         })
     }
@@ -247,7 +251,7 @@ impl<'model> Homes<'model> {
                 ..*total
             })
         });
-        let rest =
+        let mut rest =
             if is_complete { Rest::NOBODY } else { Rest::of(&mut homes, false, total.as_ref())? };
         let density = |home: &Estimate| {
             home.support.number / float(pools.get(&home.labels[0]).map_or(1, Vec::len).max(1))
@@ -264,6 +268,8 @@ impl<'model> Homes<'model> {
         // Hidden homes keep their people, and are taken for half as near as any that is published.
         let of_hidden = nearness.iter().copied().reduce(f64::min)? / 2.0;
         if residents.is_some() {
+            let outsiders = self.outsiders.of(place, &homes, total.filter(|_| !is_complete));
+            rest.quantity = Quantity::sum(outsiders.iter().chain([&rest.quantity]));
             self.correct(place, &mut homes, nearness.iter().map(|nearness| nearness / of_hidden));
         }
         let for_each_place = |home: &Estimate| {

@@ -69,6 +69,7 @@ pub struct Traits {
     pub(super) is_at_weekend: bool,
     pub(super) is_at_night: bool,
     pub(super) is_in_small_place: bool,
+    pub(super) is_present_by_day: bool,
     pub(super) is_of_pair: bool,
     pub(super) is_of_group: bool,
 }
@@ -199,6 +200,9 @@ impl Traits {
                 && (kind_of_day != WORKING_DAYS
                     || labels.of(Dimension::DayType) == Some(DAY_TYPES[1])),
             is_at_night: hour.is_some_and(|hour| hour < MORNING),
+            is_present_by_day: inference.view == View::Present
+                && labels.of(Dimension::PresentIn).is_some()
+                && labels.hour().is_some_and(|hour| BUSY_HOURS.contains(&hour)),
             // Census areas, hexagons and drawn zones are hardly larger than what a mast serves.
             is_in_small_place: is_by_mast && (has_hexagons || is_in_zone)
                 || is_in_district && !release.levels.is_empty(),

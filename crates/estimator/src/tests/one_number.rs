@@ -229,3 +229,45 @@ fn the_average_weekend_is_the_mean_of_its_dates() {
     assert_eq!(stated(&operator.all(&place.clone().by(D::DayType))[1]), of_dates);
     assert_eq!(stated(&operator.one(&place.only(D::DayType, ["weekend"]))), of_dates);
 }
+
+#[test]
+fn visitors_from_beyond_the_geography_are_given_to_no_home_in_it() {
+    let places = (D::PresentIn, &DISTRICTS[..]);
+    for outsiders in [0.0, 1_500.0, 6_000.0] {
+        let footfall =
+            Release::new("footfall", "2026-10", "1-14")
+                .with(&[places], &["rows"], |_| 6_000.0 + outsiders);
+        let mut catchment = Release::new("catchment", "2026-10", "1-14")
+            .with(&[places], &[], |_| 7_000.0)
+            .with(&[(D::District, &DISTRICTS), places], &[], |_| 1_000.0);
+        let lacks_some = serde_json::json!({ "rows": "present_in", "kept": 8, "outside": { "value": 0.2, "lo": 0.1, "hi": 0.3 } });
+        catchment.manifest.quality.push(serde_json::from_value(lacks_some).unwrap());
+        let request = Request::new(&VISITORS)
+            .only(D::PresentIn, ["LU1"])
+            .by(D::District)
+            .in_form(Form::Share);
+        let shares = Operator::of([footfall, catchment]).all(&request);
+        let housed: f64 = shares.iter().filter_map(Estimate::value).sum();
+        assert!((housed - 600_000.0 / (6_000.0 + outsiders)).abs() < 7.0, "{outsiders}: {housed}");
+    }
+}
+
+#[test]
+fn visits_are_no_sum_of_lengths_and_two_products_give_no_change() {
+    let places = (D::PresentIn, &DISTRICTS[..]);
+    let profiles = Release::new("footfall_profiles", "2026-10", "1-14")
+        .with(&[places], &[], |_| 1_000.0)
+        .with(&[places, (D::Dwell, &["1-2 h", "2-4 h"])], &["average_day"], |_| 1_000.0);
+    let operator = Operator::of([Release::footfall("2026-09", "1-14", |_, _| 1_000.0), profiles]);
+    let of_october = |measure| {
+        Request::new(measure)
+            .only(D::PresentIn, ["LU1"])
+            .during(When::Month("2026-10".parse().unwrap()))
+    };
+    assert!(Estimator::new(&operator).unwrap().answer(&of_october(&measure::VISITS)).is_err());
+    let visitors = operator.one(&of_october(&VISITORS).against(Against::Before));
+    assert!(matches!(
+        visitors.comparison,
+        Some(crate::Comparison::Break(crate::Break::OtherMethod))
+    ));
+}

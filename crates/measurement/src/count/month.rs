@@ -8,6 +8,7 @@
 
 mod anchors;
 mod clock;
+mod commute;
 mod journeys;
 mod migration;
 mod places;

@@ -174,8 +174,8 @@ impl Settings {
             self.ground = Some(Arc::new(Ground::of(snapshot)?));
         }
         if let Counting::Cells(constants) = how {
-            let [working_days, _] = snapshot.days_of_each_kind(view);
-            spec = spec.weighted(view, constants).with_working_days(working_days);
+            let [working_days, free_days] = snapshot.days_of_each_kind(view);
+            spec = spec.weighted(view, constants).with_days(working_days + free_days, working_days);
             let own = (Derivation::of(plan), (view == View::Migration).then_some(stored));
             derived = view.is_of_stays().then(|| shared(&mut self.derived, own));
         } else if self.is_recalled {

@@ -100,12 +100,15 @@ impl TallySpec {
         Self { weighting: Weighting::of(view, constants), ..self }
     }
 
-    /// The same where so many working days are loaded.
+    /// The same where so many days are loaded, and so many of them are working days.
     #[must_use]
-    pub fn with_working_days(mut self, loaded: u32) -> Self {
-        for family in &mut self.families {
-            if let Some(Headcount::Commuters { working_days }) = &mut family.headcount {
-                *working_days = loaded;
+    pub fn with_days(mut self, loaded: u32, working: u32) -> Self {
+        for headcount in self.families.iter_mut().filter_map(|family| family.headcount.as_mut()) {
+            match headcount {
+                Headcount::Commuters { working_days } => *working_days = working,
+                // The different visitors of a single date are its footfall.
+                Headcount::OfMonth if loaded == 1 => *headcount = Headcount::OfDate,
+                _ => {}
             }
         }
         self

@@ -172,8 +172,9 @@ impl Policy {
             let (rate, level) = market.clear(&taking);
             let mut is_settled = true;
             for own in &mut products {
-                if let Some(families) =
-                    market.with_fewer_tables(own, (rate, level), known.is_some())
+                if let Some(families) = market
+                    .with_coarser_tables(own, (rate, level))
+                    .or_else(|| market.with_fewer_tables(own, (rate, level), known.is_some()))
                 {
                     (own.families, is_settled) = (families, false);
                     market.value(own);
@@ -216,7 +217,8 @@ impl ProductPolicy {
         if self.is_allocated() { Budget::ZERO } else { self.cost().unwrap_or(Budget::MAX) }
     }
 
-    /// Its usual families, without those whose pools the geography or the rule of subtraction does not allow.
+    /// Its usual families, without those whose pools the geography or the rule of subtraction does not allow, and those by
+    /// a level of homes that has one place.
     fn possible_families(&self, setting: &Setting<'_>, subtraction: Subtraction) -> Vec<Family> {
         let Some(claim) = &self.claim else { return Vec::new() };
         let plain = || claim.usual.iter().filter(|family| claim.pooling(family).is_none());
@@ -233,7 +235,20 @@ impl ProductPolicy {
                 || setting.can_number(family)
                     && (subtraction == Subtraction::RangeOrNoise || !needs_noise(family))
         };
-        claim.usual.iter().filter(is_possible).cloned().collect()
+        // Such a family says nothing, and would take the people from outside out of all other tables.
+        let is_by_the_only_home = |family: &&Family| {
+            let is_only =
+                |key: &Dimension| key.is_home() && setting.codes.list(*key).labels().len() == 1;
+            !claim.keeps_tables && family.marginals.iter().all(|table| table.by.iter().any(is_only))
+        };
+        let has_others = !claim.usual.iter().all(|family| is_by_the_only_home(&family));
+        claim
+            .usual
+            .iter()
+            .filter(|family| !(has_others && is_by_the_only_home(family)))
+            .filter(is_possible)
+            .cloned()
+            .collect()
     }
 
     /// How many of its mechanisms cost δ.

@@ -73,16 +73,25 @@ pub struct Claim {
     pub(super) expected_limits: BTreeMap<String, f64>,
     /// The families that a large operator measures.
     pub(super) usual: Vec<Family>,
-    /// Families that replace a table, by its name.
-    coarser: Vec<(String, Family)>,
+    coarser: Vec<Coarser>,
     pub(super) limits: BTreeMap<String, Limits>,
     pub(super) keeps_tables: bool,
+}
+
+/// A family that is measured only where a finer table would be nearly empty.
+#[derive(Clone, Debug)]
+pub(super) struct Coarser {
+    /// The name of that table.
+    pub finer: String,
+    pub family: Family,
+    /// Whether that table then gives way. One that stays keeps its columns for the programs that read them.
+    pub replaces: bool,
 }
 
 impl Claim {
     pub(super) fn new(
         usual: Vec<Family>,
-        coarser: Vec<(String, Family)>,
+        coarser: Vec<Coarser>,
         limits: BTreeMap<String, Limits>,
         keeps_tables: bool,
     ) -> Self {
@@ -120,7 +129,11 @@ impl Claim {
         let at = own.families.iter().position(has)?;
         let family = &own.families[at];
         let table = family.marginals.iter().find(|it| it.name == name)?;
-        if !table.rows || family.marginals.iter().any(|it| family.contains(table, it)) {
+        // A table that was put beside another would only be put there again.
+        let is_beside =
+            self.coarser.iter().any(|coarser| !coarser.replaces && has(&coarser.family));
+        if is_beside || !table.rows || family.marginals.iter().any(|it| family.contains(table, it))
+        {
             return None;
         }
         // Its base goes with it.
@@ -134,19 +147,42 @@ impl Claim {
         } else {
             gone.clear();
         }
-        let coarser = self.coarser.iter().filter(|it| it.0 == name || gone.contains(&it.0));
-        families.extend(coarser.map(|it| it.1.clone()));
+        let coarser = self.coarser.iter().filter(|coarser| {
+            coarser.replaces && (coarser.finer == name || gone.contains(&coarser.finer))
+        });
+        families.extend(coarser.map(|coarser| coarser.family.clone()));
+        self.in_order(own, families)
+    }
+
+    /// The families with those that go beside the table `name`; `None` if that adds none.
+    pub(super) fn joined(&self, product: &ProductPolicy, name: &str) -> Option<Vec<Family>> {
+        let mut families = product.families.clone();
+        let first_table =
+            |family: &Family| family.marginals.first().map(|table| table.name.clone());
+        for Coarser { finer, family, replaces } in &self.coarser {
+            if !replaces
+                && finer == name
+                && families.iter().all(|other| first_table(other) != first_table(family))
+            {
+                families.push(family.clone());
+            }
+        }
+        (families.len() > product.families.len()).then(|| self.in_order(product, families))?
+    }
+
+    /// The families in the order of a plan, if they make one.
+    fn in_order(&self, product: &ProductPolicy, mut families: Vec<Family>) -> Option<Vec<Family>> {
         families.sort_by_key(|family| self.pooling(family).is_some());
         let unpooled = families.partition_point(|family| self.pooling(family).is_none());
-        let own = ProductPolicy { families, ..own.clone() };
-        let is_valid =
-            untied(&own.families[..unpooled]).is_none() && own.check_place(Path::new("")).is_ok();
-        (is_valid && !own.families.is_empty()).then_some(own.families)
+        let changed = ProductPolicy { families, ..product.clone() };
+        let is_valid = untied(&changed.families[..unpooled]).is_none()
+            && changed.check_place(Path::new("")).is_ok();
+        (is_valid && !changed.families.is_empty()).then_some(changed.families)
     }
 
     /// The families of which a release has these tables.
     pub(super) fn of_tables(&self, tables: &[String]) -> Vec<Family> {
-        let all = self.usual.iter().chain(self.coarser.iter().map(|it| &it.1));
+        let all = self.usual.iter().chain(self.coarser.iter().map(|coarser| &coarser.family));
         all.filter(|it| it.marginals.iter().all(|it| tables.contains(&it.name))).cloned().collect()
     }
 }

@@ -141,6 +141,8 @@ struct FamilyPart {
     quality: Option<bool>,
     /// The table that it replaces where that would be nearly empty.
     instead_of: Option<String>,
+    /// The table that it joins where that would be nearly empty.
+    beside: Option<String>,
     #[serde(default, deserialize_with = "exact_if_any")]
     delta: Option<Delta>,
     tables: Vec<TablePart>,

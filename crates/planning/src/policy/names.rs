@@ -25,10 +25,11 @@ pub fn name_levels(folder: &Path, levels: &Levels) -> Result<()> {
     for file in PolicyFile::parse(&main, &read(&main)?)?.products.values() {
         let path = folder.join(file);
         // A table's name may have two roles: `district_home_district`.
-        let text = renamed(&read(&path)?, &["rows", "by", "name", "instead_of"], |name| {
-            let words: Vec<_> = name.split('_').map(|it| levels.own(it)).collect();
-            Cow::Owned(words.join("_"))
-        });
+        let text =
+            renamed(&read(&path)?, &["rows", "by", "name", "instead_of", "beside"], |name| {
+                let words: Vec<_> = name.split('_').map(|it| levels.own(it)).collect();
+                Cow::Owned(words.join("_"))
+            });
         fs::write(&path, text).map_err(|cause| io_error("write", &path, &cause))?;
     }
     Ok(())

@@ -9,6 +9,7 @@ use planning::policy::Within;
 use planning::policy::prior::NOISE_MOST;
 use privacy::{AmountClass, ClippedSum, Rho};
 use publication::dimension::Dimension;
+use publication::model::Role;
 use publication::{Manifest, Measure, PlaceErrors, Row, Sheet, SumRecord, View};
 
 use super::notices::Caution;
@@ -162,6 +163,9 @@ pub fn beside(
     Beside { asked: asked.len(), shown: shown().count(), notes, cautions, threshold }
 }
 
+/// Earlier versions of the method count every workplace that they find.
+const FIRST_METHOD_WITH_LEAST_COMMUTE: u32 = 4;
+
 /// What changes the published groups by a tenth or more, or leaves a number of theirs NULL.
 fn cautions(
     manifest: &Manifest,
@@ -192,6 +196,20 @@ fn cautions(
     let misplaced = "may be off by a tenth or more, since a phone is counted at its mast";
     let inferred =
         "stays and trips are inferred from network events, and intervals cover only noise";
+    let filtered = manifest
+        .question
+        .iter()
+        .flat_map(|question| &question.filters)
+        .map(|filter| filter.dimension);
+    let is_of_commuters = manifest.method.get() >= FIRST_METHOD_WITH_LEAST_COMMUTE
+        && sheet
+            .keys
+            .iter()
+            .copied()
+            .chain(filtered)
+            .any(|key| key.role() == Some(Role::Workplace));
+    let least_commute =
+        if is_of_commuters { "; a workplace counts from 1 km from home" } else { "" };
     // An outage may be why a group is hidden, so hidden groups count too.
     let has_outage = asked.iter().flatten().any(|row| sheet.outage(row) >= 0.1);
     let all = [
@@ -205,7 +223,10 @@ fn cautions(
             near,
         ),
         of_groups(Caution::PlaceError, &is_misplaced, misplaced),
-        manifest.inference.as_ref().map(|_| (Caution::Inferred, inferred.to_owned())),
+        manifest
+            .inference
+            .as_ref()
+            .map(|_| (Caution::Inferred, format!("{inferred}{least_commute}"))),
     ];
     all.into_iter().flatten().collect()
 }

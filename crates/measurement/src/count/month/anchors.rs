@@ -12,6 +12,7 @@ use std::ops::Range;
 use reference::Point;
 
 use super::clock::{Clock, EARLY_UNTIL, HourCounts, LATE};
+use super::commute::is_commute;
 use super::places::{ECHO_M, Places, are_within};
 use super::{Ground, Piece, Sighting, Spot, serves};
 use crate::count::person::Person;
@@ -19,9 +20,6 @@ use vault::stay::HOUR_STEPS;
 
 const NIGHTS_MIN: usize = 10;
 const WORKING_DAYS_MIN: usize = 2;
-
-/// 1 km: masts cannot tell a nearer workplace from the home, so commuters are those who go further.
-const COMMUTE_M: f64 = 1_000.0;
 
 /// In fewer days, many residents are seen only once, or only by day.
 const DAYS_TO_TELL_A_HOME: usize = 5;
@@ -56,6 +54,7 @@ pub struct Anchors {
     /// The home sector of the customer record.
     pub(super) address: Spot,
     is_firm: bool,
+    is_commuter: bool,
     /// Whether the home lies where no event comes from, so that the phone is seen only while it visits.
     pub(super) is_home_unseen: bool,
 }
@@ -78,9 +77,11 @@ pub struct Hours {
 }
 
 impl Hours {
-    /// Whether the person is there through some nights, on a shift or as a guest: seen both late and early.
+    /// Whether the person is there through some nights, on a shift or as a guest: seen both late and early, or on
+    /// several nights and never by day. An evening's shift would have begun by day.
     pub(super) fn is_kept_overnight(&self) -> bool {
         (self.has(LATE..24) || self.has(0..3)) && self.has(3..EARLY_UNTIL)
+            || self.nights.count_ones() >= 2 && !self.is_kept_by_day()
     }
 
     /// Whether the person was ever seen there outside the hours of a night shift.
@@ -184,7 +185,11 @@ impl Anchors {
                 || serves_address(it.place);
             Anchor { sector: if is_address { address } else { it.sector }, ..it }
         });
-        Self { home, work: work.and_then(anchor), address, is_firm, is_home_unseen }
+        let work = work.and_then(anchor);
+        let is_commuter = home
+            .zip(work)
+            .is_some_and(|(home, work)| is_commute(home.mast, work.mast, sightings, network));
+        Self { home, work, address, is_firm, is_commuter, is_home_unseen }
     }
 
     /// The night home, if enough nights show it to tell a move or a wrong address from chance.
@@ -193,9 +198,8 @@ impl Anchors {
     }
 
     /// The workplace, if the way there is a commute.
-    pub(super) fn commutes_to(&self, ground: &Ground) -> Option<Anchor> {
-        let home = self.home?;
-        self.work.filter(|work| !are_within(home.mast, work.mast, COMMUTE_M, &ground.network))
+    pub(super) fn commutes_to(&self) -> Option<Anchor> {
+        self.work.filter(|_| self.is_commuter)
     }
 
     /// The sector of the night home, or else of the customer record.

@@ -17,7 +17,7 @@ use reference::Network;
 use super::{Ground, Sighting};
 use vault::stay::{HOUR_STEPS, OUTSIDE, SegmentKind};
 
-const RADIUS_M: f64 = 750.0;
+pub(super) const RADIUS_M: f64 = 750.0;
 
 /// 3 km: in a city, a resting phone is now and then served from so far, over many nearer masts.
 pub(super) const ECHO_M: f64 = 3_000.0;

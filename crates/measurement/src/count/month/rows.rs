@@ -293,10 +293,7 @@ impl Life<'_> {
         let radius = Point::gyration_m(self.all_stays().filter_map(weighted));
         let row = DerivedRow::default()
             .at(Role::NightHome, self.anchors.home.map_or(NO_SECTOR, |it| it.sector.short))
-            .at(
-                Role::Workplace,
-                self.anchors.commutes_to(self.ground).map_or(NO_SECTOR, |it| it.sector.short),
-            )
+            .at(Role::Workplace, self.anchors.commutes_to().map_or(NO_SECTOR, |it| it.sector.short))
             .banded(D::DaysAway, away)
             .banded(D::TripsADay, (WITH_SHORT_TRIPS * trips).round())
             .banded(D::Radius, radius);

@@ -208,6 +208,19 @@ impl<'own> Market<'own> {
         table.demand.accurate(for_people.max(for_sum))
     }
 
+    /// The families of a product with those that go beside a nearly empty table, if any is still to be added.
+    pub(super) fn with_coarser_tables(
+        &self,
+        product: &ProductPolicy,
+        at: (f64, f64),
+    ) -> Option<Vec<Family>> {
+        let claim = product.claim.as_ref()?;
+        tables(product).find_map(|(_, table)| {
+            let families = claim.joined(product, &table.name)?;
+            (self.outlook(self.valued(product, table), at) < WORTH_MEASURING).then_some(families)
+        })
+    }
+
     /// The families of a product without its emptiest table, if that should give way.
     pub(super) fn with_fewer_tables(
         &self,

@@ -83,6 +83,8 @@ fn a_small_operator_gets_fewer_and_coarser_tables_but_those_of_the_first_three_p
     );
     assert_eq!(names(&small, "daily_presence"), ["lad_day_daypart"]);
     assert!(!has(&small, "visitors", "district_segment"));
+    assert_eq!(names(&large, "presence"), ["district_hour_day_type"]);
+    assert_eq!(names(&small, "presence"), ["district_hour_day_type", "district_daypart_day_type"]);
 
     let folder = TempDir::new().unwrap();
     product::write_templates(folder.path()).unwrap();
@@ -96,7 +98,7 @@ fn a_small_operator_gets_fewer_and_coarser_tables_but_those_of_the_first_three_p
         each.collect::<Vec<_>>()
     };
     for own in &fixed.products {
-        assert_eq!(layout(own), layout(small.product(own.product.name).unwrap()));
+        assert!(layout(small.product(own.product.name).unwrap()).starts_with(&layout(own)));
     }
 }
 

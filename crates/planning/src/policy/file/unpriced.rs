@@ -11,7 +11,7 @@ use publication::dimension::Dimension;
 use super::{DAYS_MAX, FamilyPart, ProductFile, TablePart};
 use crate::plan::{Family, untied};
 use crate::policy::ProductPolicy;
-use crate::policy::claim::{Claim, Limits, Pooling};
+use crate::policy::claim::{Claim, Coarser, Limits, Pooling};
 use crate::policy::clip::weighing;
 use crate::product::Product;
 
@@ -42,7 +42,7 @@ impl ProductFile {
                 || it.both_ways
         };
         let of_family = |it: &FamilyPart| {
-            it.quality.is_some() || it.instead_of.is_some() || it.tables.iter().any(of_table)
+            it.quality.is_some() || it.finer_table().is_some() || it.tables.iter().any(of_table)
         };
         if self.keep_tables || self.family.iter().any(of_family) {
             return Err(mixed(path));
@@ -96,17 +96,24 @@ impl ProductFile {
         self.family.sort_by_key(FamilyPart::has_pools);
         self.family.iter_mut().try_for_each(|it| it.unallocated(path))?;
         let (usual, coarser): (Vec<_>, Vec<_>) =
-            std::mem::take(&mut self.family).into_iter().partition(|it| it.instead_of.is_none());
+            std::mem::take(&mut self.family).into_iter().partition(|it| it.finer_table().is_none());
         let keeps_tables = self.keep_tables;
         let mut own = Self { family: usual, ..self }.check_tables(path, product)?;
         own.families.iter_mut().for_each(clip_average_days);
         own.weighings = own.families.iter().map(weighing).collect();
         let substitute = |part: FamilyPart| {
-            let finer = part.instead_of.clone().unwrap_or_default();
+            let finer = part.finer_table().cloned().unwrap_or_default();
+            let replaces = part.instead_of.is_some();
+            let key = if replaces { "instead_of" } else { "beside" };
+            if replaces && part.beside.is_some() {
+                return Err(Error::policy(Code::P06, "a family has both instead_of and beside")
+                    .at(path.display())
+                    .allowed("one of the two"));
+            }
             if !own.families.iter().flat_map(|it| &it.marginals).any(|it| it.name == finer) {
                 return Err(Error::policy(Code::P06, format!("there is no table `{finer}`"))
-                    .at(format!("{}: instead_of", path.display()))
-                    .allowed("a table of a family without instead_of"));
+                    .at(format!("{}: {key}", path.display()))
+                    .allowed("a table of a family without instead_of or beside"));
             }
             let mut family = part.check(path, product)?;
             clip_average_days(&mut family);
@@ -114,7 +121,7 @@ impl ProductFile {
                 Some(it) => {
                     Err(Error::policy(Code::P03, it.what).at(path.display()).allowed(it.allowed))
                 }
-                None => Ok((finer, family)),
+                None => Ok(Coarser { finer, family, replaces }),
             }
         };
         let coarser = coarser.into_iter().map(substitute).collect::<Result<_>>()?;
@@ -124,6 +131,11 @@ impl ProductFile {
 }
 
 impl FamilyPart {
+    /// The table that must be nearly empty for this family to be measured.
+    fn finer_table(&self) -> Option<&String> {
+        self.instead_of.as_ref().or(self.beside.as_ref())
+    }
+
     pub(super) fn has_pools(&self) -> bool {
         self.tables.iter().any(|table| table.pools)
     }
@@ -188,7 +200,7 @@ fn mixed(path: &Path) -> Error {
         .at(path.display())
         .allowed(
             "rho for each table and delta for each family; or no rho, delta, weight, clip_cells and coarse_totals at \
-             all, and then measures, other, quality, shown_from, noise_at_least, noisy_if_large, importance, pools, both_ways, for_shares, instead_of and keep_tables",
+             all, and then measures, other, quality, shown_from, noise_at_least, noisy_if_large, importance, pools, both_ways, for_shares, instead_of, beside and keep_tables",
         )
         .remedy("to give a product more of the budget, use `quorate policy add PRODUCT --importance N`")
 }
