@@ -124,7 +124,7 @@ tests:
           - exp_labels: { class: events, state: partial, severity: warning }
             exp_annotations:
               summary: "A day of events looks incomplete."
-              description: "See quorate vault show, and correct it with quorate ingest --replace."
+              description: "Run quorate status, which names the cause and the choices."
 
   - interval: 5m
     input_series:
@@ -245,3 +245,16 @@ tests:
             exp_annotations:
               summary: "More than 5 statements failed in 15 minutes."
               description: "The log of the server has the error codes."
+
+  - interval: 5m
+    input_series:
+      - { series: 'quorate_endings{kind="agreement"}', values: 0x11 1x12 }
+    alert_rule_test:
+      - { alertname: QuorateEndingSoon, eval_time: 55m }
+      - alertname: QuorateEndingSoon
+        eval_time: 90m
+        exp_alerts:
+          - exp_labels: { kind: agreement, severity: warning }
+            exp_annotations:
+              summary: "An agreement, the evidence, a certificate or the list of holidays ends within a month."
+              description: "Run quorate status."

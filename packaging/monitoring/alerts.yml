@@ -63,7 +63,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "A day of {{ $labels.class }} looks incomplete."
-          description: "See quorate vault show, and correct it with quorate ingest --replace."
+          description: "Run quorate status, which names the cause and the choices."
 
       - alert: QuorateOptOutListOld
         expr: quorate_optout_lag_seconds > 26 * 3600
@@ -132,3 +132,10 @@ groups:
         annotations:
           summary: "More than 5 statements failed in 15 minutes."
           description: "The log of the server has the error codes."
+
+      - alert: QuorateEndingSoon
+        expr: quorate_endings > 0
+        labels: { severity: warning }
+        annotations:
+          summary: "An agreement, the evidence, a certificate or the list of holidays ends within a month."
+          description: "Run quorate status."

@@ -1,10 +1,11 @@
 //! The state of an instance, for the operator: days, last run, releases, budget, disk, keys, and what waits for whom.
 //!
 //! `quorate status`, the server's metrics and `quorate run` all read it here. Guarantee: it holds no count of people
-//! or of rows. Its sizes are whole megabytes, and the only other fact that depends on rows is whether a day is partial.
+//! or of rows. Its sizes are whole megabytes, and the only other fact that depends on rows is whether a day is partial, and why.
 //! Source: governance §7.
 
 mod days;
+mod endings;
 mod journal;
 mod releases;
 mod side_files;
@@ -19,6 +20,9 @@ use serde::Serialize;
 use crate::run::{Partner, Run};
 use days::Timetable;
 pub use days::{Class, Day, DayState};
+#[doc(hidden)]
+pub use endings::note_certificate;
+pub use endings::{Ending, endings};
 use error::Result;
 pub use journal::{Journal, LastRun, Loaded, Refused, RunLock, RunState};
 use planning::policy::{Policy, Within, questions};

@@ -1,4 +1,4 @@
-//! Refuses or holds files that can be read, but would give wrong figures.
+//! Refuses or holds files and days that can be read, but would give wrong figures.
 
 pub(crate) mod column_contract;
 pub(crate) mod disk_space;
@@ -9,3 +9,4 @@ pub(crate) mod objection_matches;
 pub(crate) mod replacement;
 pub(crate) mod subscriber_column;
 pub(crate) mod turnover;
+pub(crate) mod usual_days;

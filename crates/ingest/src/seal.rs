@@ -70,14 +70,16 @@ pub struct SealedRows {
     pub dropped: Dropped,
     /// Records of listed sites that were no use of them.
     pub not_used: u64,
+    /// Rows of subscribers who had too many for a person.
+    pub of_machines: u64,
 }
 
 impl Sealer {
     /// Seals the sorted rows of one day and some whole persons.
     #[must_use]
-    pub fn seal(&self, rows: &[Row]) -> SealedRows {
+    pub fn seal(&self, sort::Sorted { rows, of_machines }: sort::Sorted<'_>) -> SealedRows {
         let day = rows.first().map_or(0, |it| day_of(it.key));
-        let mut sealed = SealedRows { day, ..SealedRows::default() };
+        let mut sealed = SealedRows { day, of_machines, ..SealedRows::default() };
         let is_held = self.taken >> day & 1 == 0;
         match &self.of {
             Of::Web(_) if is_held => visit::hold(rows, &mut sealed),

@@ -20,6 +20,7 @@ mod lines;
 mod lists;
 mod margins;
 mod names;
+mod newer_defaults;
 mod norms;
 mod place;
 mod pools;
@@ -61,6 +62,8 @@ pub use fit::Fitted;
 pub use forecast::{Expected, Forecast, ForecastBasis, chance};
 pub use lines::{Line, figures, lines};
 pub use names::name_levels;
+#[doc(hidden)]
+pub use newer_defaults::Lacking;
 pub use place::MarketShares;
 #[doc(hidden)]
 pub use pools::PoolBasis;

@@ -14,11 +14,11 @@ use x509_certificate::{
 /// What is accepted.
 const ALLOWED: &str = "PEM, the server's own certificate first: ECDSA P-256 or RSA, valid today";
 
-/// Refuses a certificate that clients cannot use at `now`.
+/// Refuses a certificate that clients cannot use at `now`; returns its end.
 ///
 /// # Errors
 /// `I67` saying what is wrong with it.
-pub fn check(pem: &[u8], path: &Path, now: Timestamp) -> Result<()> {
+pub fn check(pem: &[u8], path: &Path, now: Timestamp) -> Result<Timestamp> {
     let wrong = |what: String| {
         Err(Error::input(Code::I67, format!("the certificate cannot be used: {what}"))
             .at(path.display())
@@ -51,7 +51,7 @@ pub fn check(pem: &[u8], path: &Path, now: Timestamp) -> Result<()> {
     match now.as_second() {
         now if now < from => wrong(format!("it is only valid from {}", day(from))),
         now if now > until => wrong(format!("it expired on {}", day(until))),
-        _ => Ok(()),
+        _ => Ok(Timestamp::from_second(until).unwrap_or(Timestamp::MAX)),
     }
 }
 

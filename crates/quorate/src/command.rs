@@ -8,6 +8,7 @@ pub mod check;
 pub mod cluster;
 pub mod config;
 pub mod custody;
+pub mod days;
 pub mod decide;
 pub mod demo;
 pub mod doctor;

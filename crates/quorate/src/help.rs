@@ -12,7 +12,7 @@ use crate::Arguments;
 /// Each heading with its commands, in the order in which a user first needs them.
 const GROUPS: [(&str, &[&str]); 9] = [
     ("Getting started", &["demo", "simulate", "init"]),
-    ("Engineers: load records", &["mapping", "ingest", "quarantine", "vault", "sites"]),
+    ("Engineers: load records", &["mapping", "ingest", "days", "quarantine", "vault", "sites"]),
     (
         "Engineers: publish and serve",
         &["release", "run", "serve", "mirror", "partner", "user", "token"],

@@ -17,7 +17,7 @@ mod signals;
 mod stops;
 mod telemetry;
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
@@ -79,6 +79,9 @@ enum Command {
     /// List the sites and apps that are counted, add some, or take a newer list.
     #[command(subcommand)]
     Sites(command::sites::Sites),
+    /// Count, mark or leave out days that are doubtful or missing.
+    #[command(subcommand)]
+    Days(command::days::Days),
     /// List rejected rows, and read them again.
     #[command(subcommand)]
     Quarantine(command::quarantine::Quarantine),
@@ -213,6 +216,11 @@ fn configuration(text: &str) -> Result<PathBuf, &'static str> {
     path.ok_or("name the file quorate.toml of a data folder, such as data/quorate.toml")
 }
 
+/// The data folder of a file of settings.
+fn folder_of(config: &Path) -> PathBuf {
+    config.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new(".")).into()
+}
+
 fn main() -> ExitCode {
     let matches = help::with_groups(help::with_examples()).try_get_matches();
     let arguments = match matches.and_then(|it| Arguments::from_arg_matches(&it)) {
@@ -220,8 +228,7 @@ fn main() -> ExitCode {
         Err(cause) => return misread(&cause),
     };
     let output = Output::new(arguments.json);
-    let folder = arguments.config.parent().map_or_else(PathBuf::new, PathBuf::from);
-    let folder = if folder.as_os_str().is_empty() { PathBuf::from(".") } else { folder };
+    let folder = folder_of(&arguments.config);
     if !arguments.command.is_for_others() {
         // Whatever is made of an instance, by whichever library, is the operator's alone.
         umask(Mode::from_bits_truncate(0o077));
@@ -248,6 +255,7 @@ fn main() -> ExitCode {
         },
         Command::Mapping(mapping) => mapping.run(&folder, &output),
         Command::Vault(vault) => vault.run(&folder, &output),
+        Command::Days(days) => days.run(&folder, &output),
         Command::Sensitive(sensitive) => sensitive.run(&folder, &output),
         Command::Exclusions(exclusions) => exclusions.run(&folder, &output),
         Command::Sites(sites) => sites.run(&folder, &output),

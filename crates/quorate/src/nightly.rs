@@ -18,7 +18,7 @@ mod tests;
 mod upkeep;
 
 use engine::run::{Program, Run, check_not_behind};
-use engine::status::{DayState, Journal, LastRun, RunLock, RunState, Status, Who};
+use engine::status::{DayState, Ending, Journal, LastRun, RunLock, RunState, Status, Who, endings};
 use error::Code;
 use error::Result;
 use planning::policy::Policy;
@@ -52,6 +52,8 @@ pub struct Report {
     pub steps: Vec<Step>,
     /// The state of the instance afterwards; none for a plan, or if it cannot be read.
     pub status: Option<Status>,
+    /// What must be renewed within a month.
+    pub endings: Vec<Ending>,
     /// That of the first step that failed; else 5 if something waits for an engineer; else 0.
     pub exit_code: u8,
 }
@@ -138,7 +140,7 @@ impl<'own> Night<'own> {
             Err(cause) => self.step("release", |_| Err(cause.clone())),
         }
         self.purge(today);
-        let mut status = None;
+        let (mut status, mut to_renew) = (None, Vec::new());
         if let (Mode::Act, Ok(run)) = (self.mode, &run) {
             // A question reads only what was prepared under its own program's digest.
             self.step("questions", |_| {
@@ -146,10 +148,11 @@ impl<'own> Night<'own> {
             });
             self.step("status", |night| {
                 status = Some(Status::with(run, &night.journal)?);
+                to_renew = endings(run)?;
                 Ok(None)
             });
         }
-        self.close(status)
+        Ok(Report { endings: to_renew, ..self.close(status)? })
     }
 
     /// Reports a check of the clock that failed; other faults are left to the steps that meet them.
@@ -180,7 +183,13 @@ impl<'own> Night<'own> {
             }
         }
         self.save()?;
-        Ok(Report { plan: self.mode == Mode::Plan, steps: self.steps, status, exit_code })
+        Ok(Report {
+            plan: self.mode == Mode::Plan,
+            steps: self.steps,
+            status,
+            endings: Vec::new(),
+            exit_code,
+        })
     }
 
     fn save(&self) -> Result<()> {

@@ -40,8 +40,12 @@ impl Engineer<'_> {
     /// Types the commands that a remedy offers, in their order, until one succeeds.
     pub fn follow(&mut self, matter: &Matter) -> Result<()> {
         let offered = matter.remedy.split('`').filter_map(|part| part.strip_prefix("quorate "));
-        // `quorate run` is offered to learn more, and settles nothing.
-        for words in offered.filter(|words| !words.starts_with("run")) {
+        // `quorate run` is offered to learn more, and settles nothing. Each day of the rehearsal comes in the end.
+        for words in offered.filter(|words| {
+            !words.starts_with("run")
+                && !words.starts_with("days skip")
+                && !words.contains("SOURCE")
+        }) {
             if self.is_premature(words) {
                 break;
             }

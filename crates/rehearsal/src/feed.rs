@@ -55,8 +55,7 @@ impl Feed {
 
     /// Delivers the days before a night that have not come yet: one folder for each month, and one for the late day.
     pub fn deliver(&mut self, night: Date) -> Result<()> {
-        let second = night.at(1, 0, 0, 0).in_tz("UTC")?.timestamp().as_second();
-        let written = SystemTime::UNIX_EPOCH + Duration::from_secs(second.try_into()?);
+        let written = written_for(night)?;
         if night == KILLED_NIGHT {
             self.deliver_days(&[LATE_DAY], written)?;
         }
@@ -96,4 +95,10 @@ impl Feed {
     fn month_dir(&self, day: Date) -> PathBuf {
         self.dir.join("simulated").join(period_of(day))
     }
+}
+
+/// When the files for a night's run are written.
+pub(crate) fn written_for(night: Date) -> Result<SystemTime> {
+    let second = night.at(1, 0, 0, 0).in_tz("UTC")?.timestamp().as_second();
+    Ok(SystemTime::UNIX_EPOCH + Duration::from_secs(second.try_into()?))
 }

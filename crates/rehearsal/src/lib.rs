@@ -16,6 +16,7 @@ mod script;
 mod server;
 mod status;
 mod text;
+mod years;
 
 pub use geography::Geography;
 pub use life::rehearse;
@@ -23,6 +24,8 @@ pub use meter::Timing;
 pub use scoreboard::{Intervention, Month, Scoreboard};
 pub use script::Settings;
 pub use text::render;
+#[doc(hidden)]
+pub use years::rehearse_months;
 
 /// An error ends the rehearsal. What an operator would live with goes on the scoreboard instead.
 pub type Result<T> = std::result::Result<T, Box<dyn std::error::Error>>;

@@ -131,7 +131,7 @@ impl Life {
         let before_mb = disk_mb(&releases);
         // Its exit code says no more than its report.
         let finished = self.program.attempt("--json run")?;
-        let RunReport { steps, status } =
+        let RunReport { steps, status, .. } =
             serde_json::from_str(&finished.stdout).map_err(|cause| {
                 format!(
                     "the run of {} gave no status ({cause}): {}",

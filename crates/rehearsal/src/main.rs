@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::Parser;
-use rehearsal::{Geography, Result, Scoreboard, Settings, rehearse, render};
+use rehearsal::{Geography, Result, Scoreboard, Settings, rehearse, rehearse_months, render};
 
 /// Takes a built quorate through an operator's life, and prints one scoreboard.
 #[derive(Parser)]
@@ -25,6 +25,9 @@ struct Arguments {
     /// Show in brackets where an earlier scoreboard, written by --json, had other figures.
     #[arg(long, value_name = "FILE")]
     beside: Option<PathBuf>,
+    /// Instead, let so many whole months pass without a mishap, in the geography of postcodes.
+    #[arg(long, conflicts_with_all = ["geography", "json", "beside", "few_nights"])]
+    months: Option<usize>,
     /// Work in this new folder, and keep it.
     #[arg(long, value_name = "DIR")]
     keep: Option<PathBuf>,
@@ -41,6 +44,15 @@ fn main() -> ExitCode {
 }
 
 fn run(arguments: &Arguments) -> Result<()> {
+    if let Some(months) = arguments.months {
+        let temporary = tempfile::tempdir()?;
+        let dir = arguments.keep.as_deref().unwrap_or(temporary.path()).join("months");
+        let wrong =
+            rehearse_months(&arguments.program, months, &arguments.settings, &dir, &|line| {
+                println!("{line}");
+            })?;
+        return if wrong.is_empty() { Ok(()) } else { Err(wrong.join("\n").into()) };
+    }
     let earlier = arguments.beside.as_deref().map(read).transpose()?.unwrap_or_default();
     if let Some(other) = earlier.iter().find(|board| board.settings != arguments.settings) {
         let flags = &other.settings;

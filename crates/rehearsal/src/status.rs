@@ -7,6 +7,13 @@ use serde::Deserialize;
 pub(crate) struct RunReport {
     pub steps: Vec<Step>,
     pub status: Status,
+    #[serde(default)]
+    pub endings: Vec<Ending>,
+}
+
+#[derive(Deserialize)]
+pub(crate) struct Ending {
+    pub kind: String,
 }
 
 #[derive(Deserialize)]

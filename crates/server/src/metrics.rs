@@ -8,7 +8,7 @@ mod instance;
 
 use std::sync::atomic::AtomicU64;
 
-use engine::status::Status;
+use engine::status::{Ending, Status};
 use error::{Error, Kind};
 use prometheus_client::encoding::text::{encode, encode_registry};
 use prometheus_client::metrics::counter::Counter;
@@ -119,9 +119,13 @@ impl Metrics {
     /// All of it and the state of the instance, if that could be read, as OpenMetrics text.
     #[must_use]
     pub fn text(&self, status: Option<&Status>) -> String {
+        self.text_with_endings(status, &[])
+    }
+
+    pub(crate) fn text_with_endings(&self, status: Option<&Status>, endings: &[Ending]) -> String {
         let mut text = String::new();
         let own = encode_registry(&mut text, &self.registry);
-        match own.and_then(|()| encode(&mut text, &instance::gauges(status))) {
+        match own.and_then(|()| encode(&mut text, &instance::gauges(status, endings))) {
             Ok(()) => text,
             Err(_) => String::new(),
         }

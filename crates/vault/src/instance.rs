@@ -23,6 +23,7 @@ mod rights;
 
 pub use config::{Cluster, Config, Delivers, Nightly, Retention};
 pub use disk::{free, size};
+pub(crate) use edit::add_skip_days;
 pub use edit::set_keys_dir;
 #[doc(hidden)]
 pub use edit::set_locale;

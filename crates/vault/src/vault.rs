@@ -16,7 +16,8 @@ use publication::model::Reads;
 use publication::{Measure, Missing, Period, PlaceErrors, View};
 use reference::{Geography, OwnZone, SiteList};
 
-use crate::instance::Instance;
+use crate::clock::DayRange;
+use crate::instance::{Instance, Nightly};
 use crate::keys::{TableKeys, life};
 use error::{Error, Result};
 use pages::report::Grounds;
@@ -28,6 +29,9 @@ pub mod closures;
 pub mod compact;
 mod consent;
 mod copy;
+#[doc(hidden)]
+pub mod day_checks;
+mod day_decisions;
 mod doubts;
 mod encrypted;
 #[doc(hidden)]
@@ -69,6 +73,10 @@ mod whole;
 pub mod zones;
 
 pub use copy::PersonCopy;
+#[doc(hidden)]
+pub use day_decisions::{Decided, decide_days};
+#[doc(hidden)]
+pub use doubts::{LeftOut, WhyLeftOut};
 pub use doubts::{is_free, is_partial};
 pub use encrypted::{encrypt_months, encrypt_objectors};
 pub use holdings::{ClassDays, DayHeld, Holding, spans};
@@ -99,6 +107,9 @@ pub struct Vault {
     list: Option<exclusions::Header>,
     zone: TimeZone,
     country: String,
+    /// `accept_days` and `skip_days` of the settings.
+    accept_days: Vec<DayRange>,
+    skip_days: Vec<DayRange>,
 }
 
 /// Everything that a scan of one period reads.
@@ -160,7 +171,7 @@ impl Snapshot {
 
     /// What a measurement of `view` is about: the days that are sealed, of those `asked` for where a question names some.
     ///
-    /// Guarantee: it follows from declared days alone, so that nobody's objection, correction or row changes it, and a
+    /// Guarantee: it follows from the declared days that are whole (inputs §9), so that no objection changes it, and a
     /// day that comes later changes nothing of a question about earlier ones. An existing publication of the same days
     /// remains valid, also one of stays, whose homes and places of work follow from the days that were loaded then.
     #[must_use]
@@ -255,7 +266,17 @@ impl Vault {
             manifest.web.mark_sites_for(&country);
         }
         let keys = instance.config.keys_dir.clone();
-        Ok(Self { folder, keys, manifest, list, zone: instance.zone(), country })
+        let Nightly { accept_days, skip_days, .. } = instance.config.run.clone();
+        Ok(Self {
+            folder,
+            keys,
+            manifest,
+            list,
+            zone: instance.zone(),
+            country,
+            accept_days,
+            skip_days,
+        })
     }
 
     /// The periods that hold anything, ascending.
@@ -266,12 +287,24 @@ impl Vault {
         self.manifest.periods.keys().map(|it| Period::from_str(it)).collect()
     }
 
-    /// What is sealed of `period` now.
+    /// What is sealed of `period` now, without the days that are not whole.
     ///
     /// # Errors
     /// `I50` when nothing is; `I45` when the vault was filled under another geography; `F10` when
     /// a file that the manifest names is absent or damaged.
     pub fn snapshot(&self, period: Period) -> Result<Snapshot> {
+        let mut snapshot = self.snapshot_of_all_days(period)?;
+        for (class, days) in [
+            ("events", &mut snapshot.presence),
+            ("events", &mut snapshot.stays.days),
+            ("web", &mut snapshot.visit),
+        ] {
+            days.retain(|(day, _)| self.why_left_out(class, *day).is_none());
+        }
+        Ok(snapshot)
+    }
+
+    fn snapshot_of_all_days(&self, period: Period) -> Result<Snapshot> {
         let record = self.manifest.periods.get(&period.to_string()).ok_or_else(|| {
             let known: Vec<&str> = self.manifest.periods.keys().map(String::as_str).collect();
             let known = if known.is_empty() { "none".to_owned() } else { known.join(", ") };

@@ -99,6 +99,16 @@ const STEPS: &[Step] = &[
         command: "xtask rehearsal",
     },
     Step {
+        name: "years",
+        title: "Fourteen months of a small operator: the same tables, and no needless decision",
+        follows: Follows::Paths(&[
+            "crates/rehearsal",
+            "crates/planning/src/policy",
+            "crates/ingest/src/checks",
+        ]),
+        command: "xtask rehearsal --months 14 --sims 6000 --events 6 --pages 1",
+    },
+    Step {
         name: "cluster",
         title: "A load, a release and a question on a cluster, under a hundred schedules of faults",
         follows: Follows::Paths(&["crates/cluster", "crates/ingest/src/seal/on_cluster"]),

@@ -2,18 +2,18 @@
 //!
 //! If each month followed the one before, noise would make tables come and go, and a table that got little would get less.
 //! So months share a basis, and with it their tables and prices. The first month is the basis. A later one takes its place
-//! (1) for all products after twelve months, or when the residents have changed by a third, and (2) for one product when
-//! its edition is new, or when it has two weeks and over twice the days.
+//! (1) for all products when the residents have changed by a third, and (2) for one product when its edition is new, when it
+//! has two weeks and over twice the days, or when it publishes far more or fewer cells than the same month a year before.
 //!
-//! For an operator who starts on 10 October, October is the basis from November until the next October. After a start on
+//! For an operator who starts on 10 October, October is the basis for as long as nothing changes. After a start on
 //! 29 October, November takes its place from December on.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
 
 use error::{Code, Result};
+use ledger::History;
 use ledger::disk::Machine;
-use ledger::{History, State};
 use planning::policy::{Known, Size};
 use publication::product::RESIDENTS;
 use publication::{Manifest, Period, Publication};
@@ -22,11 +22,14 @@ use vault::instance::Instance;
 use super::Earlier;
 use crate::publish;
 
-/// The months after which a basis is renewed, and for which a table that gave way is remembered.
+/// The months for which a table that gave way is remembered.
 const YEAR: u8 = 12;
 
 /// The factor by which the residents must have grown or shrunk.
 const SIZE_CHANGE: f64 = 4.0 / 3.0;
+
+/// Noise moves the published cells of a small product by some dozens.
+const CELLS_BY_CHANCE: u64 = 100;
 
 /// Smaller estimates of an operator's size follow thresholds more than people.
 const SIZE_LEAST: f64 = 5_000.0;
@@ -50,17 +53,13 @@ pub(super) struct AllocationBasis<'own> {
 impl<'own> AllocationBasis<'own> {
     pub fn of(instance: &'own Instance, history: &'own History, period: Period) -> Result<Self> {
         let until = period.before()?;
-        let published = history.charges().into_iter().filter(|it| {
-            matches!(it.state, State::Published(_)) && !it.charge.subject.is_question()
-        });
-        let first = published.filter_map(|it| it.charge.period.parse::<Period>().ok()).min();
-        let mut last_year =
-            std::iter::successors(Some(until), |it| it.before().ok()).take(YEAR.into());
-        let mut renewed =
-            first.and_then(|first| last_year.find(|it| *it > first && it.month() == first.month()));
+        let mut renewed = None;
         let mut people_of_basis: Option<f64> = None;
-        for (month, release) in Earlier::of(instance, history, RESIDENTS).by_month(until) {
-            if Some(month) < renewed {
+        for (age, (month, release)) in
+            Earlier::of(instance, history, RESIDENTS).by_month(until).into_iter().enumerate()
+        {
+            // Each release is read whole, so after the first year one in a quarter is enough.
+            if age >= YEAR.into() && age % 3 != 0 {
                 continue;
             }
             let Some(size) = size(instance, release)? else { continue };
@@ -111,12 +110,21 @@ impl<'own> AllocationBasis<'own> {
     /// The month of a product's basis; the last possible one, if it has no release since the renewal.
     pub fn month(&self, earlier: &Earlier<'_>) -> Result<Period> {
         let mut basis: Option<(Period, Manifest)> = None;
+        // By month of the year, the published cells when it first followed from this basis.
+        let mut first_cells = BTreeMap::new();
         for (month, release) in earlier.by_month(self.until) {
             if Some(month) < self.renewed {
                 continue;
             }
             let Some(later) = unless_lost(earlier.manifest(release))? else { continue };
-            if basis.as_ref().is_none_or(|(_, before)| replaces(&later, before)) {
+            let [cells, cells_before] = [
+                later.cells_released,
+                *first_cells.entry(month.month()).or_insert(later.cells_released),
+            ];
+            let has_changed =
+                cells.abs_diff(cells_before) > cells.min(cells_before) / 2 + CELLS_BY_CHANCE;
+            if has_changed || basis.as_ref().is_none_or(|(_, before)| replaces(&later, before)) {
+                first_cells.clear();
                 basis = Some((month, later));
             }
         }

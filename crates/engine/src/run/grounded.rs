@@ -8,13 +8,14 @@ use std::collections::BTreeSet;
 use error::Code;
 use jiff::civil::Date;
 use publication::dimension::Dimension;
-use publication::{Measure, View};
+use publication::model::Reads;
+use publication::{Measure, Period, View};
 
 use error::{Error, Result};
 use planning::plan::{Family, PrivatePlan};
 use planning::policy::{Approval, ProductPolicy};
 use vault::instance::Instance;
-use vault::{Snapshot, Vault};
+use vault::{LeftOut, Snapshot, Vault, WhyLeftOut};
 
 /// Columns of the customer record that give a home, and an age.
 const HOME: [&str; 1] = ["postcode"];
@@ -93,6 +94,26 @@ pub fn check(
             .allowed(format!("a customer record with {}", columns.join(" or ")))
             .remedy(format!(
                 "load one, or remove the tables by {what} from the policy file of {product}; nothing was charged"
+            )));
+        }
+    }
+    Ok(())
+}
+
+/// Refuses a month with a doubtful day that a view would read: only the operator leaves a day out of a release.
+pub(crate) fn check_decided(vault: &Vault, view: View, period: Period) -> Result<()> {
+    let is_read = |class: &str| match view.facts().reads {
+        Reads::People => false,
+        Reads::Web => class == "web",
+        Reads::StaysAndWeb => true,
+        _ => class == "events",
+    };
+    for LeftOut { class, day, why } in
+        vault.days_left_out().filter(|left| period.contains(left.day) && is_read(left.class))
+    {
+        if let WhyLeftOut::Doubtful(doubt) = why {
+            return Err(Error::input(Code::I53, format!("{class}: {day} {doubt}")).remedy(format!(
+                "correct the day, count it with `quorate days accept {day}`, or leave it out with `quorate days skip {day}`; nothing was charged"
             )));
         }
     }

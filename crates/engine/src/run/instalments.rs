@@ -57,10 +57,13 @@ pub(crate) enum Next {
 }
 
 impl Run<'_> {
-    /// The days that no series draws yet: those that are partial or have further files, unless the operator accepts them.
+    /// The days that no series draws yet: those that are left out, partial or have further files, unless the operator accepts them.
     pub(crate) fn undecided(&self, vault: &Vault) -> Result<BTreeSet<Date>> {
         let mut days = if self.partial { BTreeSet::new() } else { vault.doubtful_days()? };
-        days.retain(|it| !self.instance.config.run.accepts(*it));
+        days.retain(|day| !vault.accepts("events", *day));
+        days.extend(
+            vault.days_left_out().filter(|left| left.class == "events").map(|left| left.day),
+        );
         Ok(days)
     }
 

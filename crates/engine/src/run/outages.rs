@@ -13,7 +13,7 @@ use jiff::tz::TimeZone;
 use publication::dimension::{DAY_TYPES, Dimension, dayparts};
 use publication::grid::Grid;
 use publication::{ALL, ANY, OTHER, Outages, Partition, Sheet, View, Word, Words};
-use reference::{Atlas, MastSites};
+use reference::{Atlas, Level, MastSites};
 
 use error::Result;
 use measurement::count::withheld_districts;
@@ -62,7 +62,8 @@ impl<'own> Lost<'own> {
         let (from, to) = snapshot.period.bounds_ms(zone)?;
         outages.retain(|it| it.start < to && it.end.is_none_or(|end| end > from));
         let masts = MonthMasts::read(Some(path))?;
-        if outages.is_empty() && masts.closures.is_empty() {
+        let marked = marked_hours(vault, snapshot);
+        if outages.is_empty() && masts.closures.is_empty() && marked.is_empty() {
             return Ok(None);
         }
         let (network, atlas) = (&masts.open, LazyCell::new(|| Atlas::new(&snapshot.geography)));
@@ -102,7 +103,9 @@ impl<'own> Lost<'own> {
                 (by_mast.remove(&number).unwrap_or_default(), masts.closures.get(&number));
             for (sector, share) in shares {
                 let district = snapshot.geography.sectors.get(sector).map(|it| it.district);
+                let marked = district.and_then(|district| marked.get(&usize::from(district)));
                 if closure.is_none()
+                    && marked.is_none()
                     && lost.is_empty()
                     && district.is_none_or(|it| !ever_withheld.contains(&it))
                 {
@@ -118,6 +121,7 @@ impl<'own> Lost<'own> {
                 };
                 let shut = days.iter().copied().filter(is_shut).map(|day| (day, 1.0)).collect();
                 let mut own = Service { masts: 1.0, lost: lost.clone(), shut };
+                own.lost.extend(marked.into_iter().flatten().map(|hour| (*hour, 1.0)));
                 own.lost.retain(|(day, _), _| !is_shut(day));
                 sectors.entry(sector).or_default().add(&own, share);
             }
@@ -249,6 +253,22 @@ impl<'own> Lost<'own> {
         all.filter(|it| wanted.iter().all(|(key, bins)| bins.iter().any(|bin| has(*it, *key, bin))))
             .collect()
     }
+}
+
+/// The hours that the operator marked with `quorate days mark`, by the number of the district.
+fn marked_hours(vault: &Vault, snapshot: &Snapshot) -> BTreeMap<usize, Vec<Hour>> {
+    let mut marked = BTreeMap::<usize, Vec<Hour>>::new();
+    for day in snapshot.period.days() {
+        for (code, hours) in vault.marked_places(day).into_iter().flatten() {
+            if let Some(district) = snapshot.geography.position(Level::District, code) {
+                marked
+                    .entry(district)
+                    .or_default()
+                    .extend((0..24).filter(|hour| hours >> hour & 1 == 1).map(|hour| (day, hour)));
+            }
+        }
+    }
+    marked
 }
 
 /// Whether masts serve the places of a key; a home is an address.

@@ -68,6 +68,7 @@ impl Run<'_> {
         let own = policy.product(OWN_PRODUCT)?;
         grounded::check(self.instance, own, (&plan, &snapshot))?;
         if !self.partial {
+            grounded::check_decided(&vault, own.product.view, period)?;
             grounded::check_days((own, policy.approval), &snapshot, self.today())?;
         }
         let plan = PublishedIndex { disk: &Machine, releases: &answers, history }

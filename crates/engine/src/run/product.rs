@@ -185,12 +185,19 @@ impl Run<'_> {
         index.of_days((product, period, own.view), &days, state.as_ref())
     }
 
-    /// Refuses a month with too few days, unless that is accepted.
+    /// Refuses a month with too few days or a doubtful one, unless that is accepted.
     pub(crate) fn check_days(&self, product: &str, snapshot: &Snapshot) -> Result<()> {
         if self.partial {
             return Ok(());
         }
         let own = self.policy.product(product)?;
+        if !own.product.is_series() {
+            grounded::check_decided(
+                &Vault::open(self.instance)?,
+                own.product.view,
+                snapshot.period,
+            )?;
+        }
         grounded::check_days((own, self.policy.approval), snapshot, self.today())
     }
 

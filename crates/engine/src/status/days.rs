@@ -13,7 +13,7 @@ use crate::run::Run;
 use error::Result;
 use vault::instance::{Delivers, Instance, Nightly};
 use vault::lock::Reading;
-use vault::{DayHeld, Vault, is_free, is_partial};
+use vault::{DayHeld, Vault, WhyLeftOut, is_free, is_partial};
 
 /// The days of one class of data, from the first that is loaded until yesterday.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -45,13 +45,13 @@ pub enum DayState {
     Loaded,
     /// It is loaded, after a run had found it missing.
     Late,
-    /// It is loaded, but has less than half of the usual rows, or ends early.
+    /// It is loaded, but probably not whole.
     Partial,
     /// Its files are overdue.
     Missing,
-    /// Its files are not due yet.
+    /// Its files are not due yet, or its last rows come with the next day.
     Expected,
-    /// The operator has said that no files will come.
+    /// The operator has said that no files will come, or does without those that came.
     Skipped,
 }
 
@@ -142,8 +142,23 @@ pub(super) fn classes(
     journal: &Journal,
 ) -> Result<Vec<Class>> {
     let _reading = Reading::begin(instance)?;
-    let held = Vault::open(instance)?.days_held()?;
-    Ok(held.iter().map(|(it, days)| timetable.class(it, days, journal.missed.get(*it))).collect())
+    let vault = Vault::open(instance)?;
+    let class = |(name, held)| {
+        let mut class = timetable.class(name, &held, journal.missed.get(name));
+        for Day { day, state } in &mut class.days {
+            *state = match vault.why_left_out(name, *day) {
+                Some(WhyLeftOut::Arriving) => DayState::Expected,
+                Some(WhyLeftOut::Doubtful(_)) => DayState::Partial,
+                Some(WhyLeftOut::Skipped) => DayState::Skipped,
+                None if *state == DayState::Partial && vault.accepts(name, *day) => {
+                    DayState::Loaded
+                }
+                None => *state,
+            };
+        }
+        class
+    };
+    Ok(vault.days_held()?.into_iter().map(class).collect())
 }
 
 #[cfg(test)]

@@ -3,7 +3,7 @@
 //! Guarantee: a release is due only if (1) the calendar has its product in a month from `[run] release_from` on, and had
 //! it while that month was open, (2) the ledger has no charge for the product in that month or in the rest of its calendar
 //! span, and the operator does not do without it, (3) the month ended `[run] release_after_days` ago, (4) each of its days
-//! is loaded, skipped or before the first delivery, and none has further files, (5) no delivery is refused, and (6) nothing is frozen, the approvals
+//! is loaded, skipped or before the first delivery, and none is doubtful or has further files, (5) no delivery is refused, and (6) nothing is frozen, the approvals
 //! are there and the budget allows it. A series needs neither (3) nor (4), and its own charge does not count in (2): it is
 //! due whenever a day is loaded, not doubtful and not drawn.
 
@@ -26,7 +26,7 @@ use crate::run::{
 use error::{Error, Kind, Result};
 use planning::policy::ProductPolicy;
 use vault::lock::Reading;
-use vault::{Vault, spans};
+use vault::{Vault, WhyLeftOut, spans};
 
 /// A product in a month of its calendar.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -112,7 +112,7 @@ pub enum ReleaseState {
     },
     /// The ledger was restored, and the entries that were lost may have paid for it.
     Restored,
-    /// Some of its days have further files or, in a series, are partial.
+    /// Some of its days are doubtful, have further files or, in a series, are partial.
     Undecided {
         /// These days, as ranges.
         days: Vec<String>,
@@ -462,17 +462,35 @@ impl Judge<'_> {
             let overdue = lacking.iter().any(|it| self.timetable.is_overdue(*it));
             return Ok(ReleaseState::Incomplete { days: spans(lacking.into_iter()), overdue });
         }
-        let unsettled =
-            self.vault.unsettled_days().filter(|of| tables.iter().any(|it| it.0 == of.0));
-        let days: BTreeSet<Date> = unsettled
-            .map(|(_, day)| day)
-            .chain(self.loads.unmarked.iter().copied().filter(|_| !tables.is_empty()))
-            .filter(|it| period.contains(*it) && !settings.accepts(*it))
-            .collect();
-        if !days.is_empty() {
-            return Ok(ReleaseState::Undecided { days: spans(days.into_iter()) });
+        let classes: Vec<&str> = tables.iter().map(|(class, _)| *class).collect();
+        self.of_sealed_days(&classes, period)
+            .map_or_else(|| ready(!coming.is_empty() || record.batches.is_empty()), Ok)
+    }
+
+    /// What the sealed days of some classes keep a month waiting for, if anything.
+    fn of_sealed_days(&self, classes: &[&str], period: Period) -> Option<ReleaseState> {
+        let left_out = self.vault.days_left_out().map(|left| (left.class, left.day));
+        let (arriving, undecided): (Vec<_>, Vec<_>) = left_out
+            .chain(self.vault.unsettled_days())
+            .filter(|(class, day)| {
+                classes.contains(class)
+                    && period.contains(*day)
+                    && !self.vault.is_decided(class, *day)
+            })
+            .partition(|(class, day)| {
+                self.vault.why_left_out(class, *day) == Some(WhyLeftOut::Arriving)
+            });
+        let unmarked = self.loads.unmarked.iter().copied().filter(|day| {
+            !classes.is_empty() && period.contains(*day) && !self.timetable.settings.accepts(*day)
+        });
+        let undecided: BTreeSet<Date> =
+            undecided.into_iter().map(|(_, day)| day).chain(unmarked).collect();
+        if !undecided.is_empty() {
+            return Some(ReleaseState::Undecided { days: spans(undecided.into_iter()) });
         }
-        ready(!coming.is_empty() || record.batches.is_empty())
+        // If the files that complete it are overdue, their own day is missing.
+        let (_, day) = arriving.first()?;
+        Some(ReleaseState::Incomplete { days: vec![day.to_string()], overdue: false })
     }
 
     /// The first day that was ever delivered of a class, if it lies in this month: no earlier day is waited for.
@@ -507,7 +525,13 @@ impl Judge<'_> {
             if undrawn.is_empty() { BTreeSet::new() } else { self.run.undecided(self.vault)? };
         let (mut undecided, undrawn): (Vec<Date>, Vec<Date>) =
             undrawn.into_iter().partition(|it| doubtful.contains(it));
-        undecided.retain(|it| !self.timetable.settings.skips(*it));
+        undecided.retain(|day| {
+            !self.timetable.settings.skips(*day)
+                && !matches!(
+                    self.vault.why_left_out("events", *day),
+                    Some(WhyLeftOut::Arriving | WhyLeftOut::Skipped)
+                )
+        });
         let undecided = (!undecided.is_empty())
             .then(|| ReleaseState::Undecided { days: spans(undecided.into_iter()) });
         let Some(series) = series else {

@@ -1,6 +1,7 @@
 //! What waits for whom: each open matter, with the role that can settle it and the command to use.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::mem::discriminant;
 
 use jiff::civil::Date;
 use serde::Serialize;
@@ -8,9 +9,11 @@ use serde::Serialize;
 use super::{DayState, Journal, Release, ReleaseState, Status};
 use crate::run::{Inbox, Life, Run, priced};
 use error::Result;
+use vault::clock::DayRange;
+use vault::day_checks::Doubt;
 use vault::exclusions::ListState;
 use vault::manifest::Further;
-use vault::{Vault, spans};
+use vault::{LeftOut, Vault, WhyLeftOut, spans};
 
 /// An open matter.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -79,7 +82,13 @@ pub(super) fn of(
         let missing = spans(class.with(DayState::Missing).into_iter());
         if !missing.is_empty() {
             let what = format!("{}: days are missing: {}", class.class, missing.join(", "));
-            all.push(Who::Engineer.has(what, DELIVER));
+            let skip = format!("quorate days skip {} --class {}", missing.join(" "), class.class);
+            all.push(Who::Engineer.has(
+                what,
+                format!(
+                    "deliver the files; if none will come, `{skip}` adds the days to `skip_days`"
+                ),
+            ));
         }
     }
     for (day, folder) in
@@ -90,10 +99,23 @@ pub(super) fn of(
             "write its _SUCCESS again when the files are complete",
         ));
     }
-    all.extend(of_further_files(run, vault, journal));
-    all.extend(of_outdated_days(run, vault));
+    all.extend(of_doubtful_days(vault, journal));
+    all.extend(of_further_files(vault, journal));
+    all.extend(of_outdated_days(vault));
     let today = run.instance.zone().to_datetime(status.at).date();
-    for it in &status.releases {
+    let doubtful: BTreeSet<Date> = vault
+        .days_left_out()
+        .filter(|left| matches!(left.why, WhyLeftOut::Doubtful(_)))
+        .map(|left| left.day)
+        .collect();
+    // A doubtful day is one matter, however many products wait for it.
+    let is_explained = |release: &&Release| {
+        let ReleaseState::Undecided { days } = &release.state else { return false };
+        let mut ranges = days.iter().filter_map(|days| days.parse::<DayRange>().ok());
+        release.deadline.is_none_or(|last| (last - today).get_days() >= LAST_DAYS)
+            && ranges.any(|days| doubtful.range(days.first..=days.last).next().is_some())
+    };
+    for it in status.releases.iter().filter(|release| !is_explained(release)) {
         all.extend(of_release(run, it, today)?);
     }
     for it in inbox.proposals.iter().filter(|it| it.approvals < it.needed) {
@@ -139,10 +161,41 @@ pub(super) fn of(
     Ok(all)
 }
 
+/// A matter for each run of days with one kind of doubt, with a command for each choice.
+fn of_doubtful_days(vault: &Vault, journal: &Journal) -> Vec<Waiting> {
+    let doubtful = vault.days_left_out().filter_map(|left| match left.why {
+        WhyLeftOut::Doubtful(doubt) => Some((left, doubt)),
+        _ => None,
+    });
+    let doubtful: Vec<_> = doubtful.collect();
+    let runs = doubtful.chunk_by(|(left, doubt), (next, next_doubt)| {
+        left.class == next.class
+            && (next.day - left.day).get_days() == 1
+            && discriminant(*doubt) == discriminant(*next_doubt)
+    });
+    let matters = runs.map(|run| {
+        let (LeftOut { class, day, .. }, doubt) = run[0];
+        let days = spans(run.iter().map(|(left, _)| left.day)).concat();
+        let later = run[1..].last().map(|(last, _)| format!(", and likewise until {}", last.day)).unwrap_or_default();
+        let list: Vec<String> = journal.newest_list.iter().map(|path| format!(" {}", quoted(path))).collect();
+        let mend = match doubt {
+            Doubt::UnknownCells { .. } => "with the right list of cells: `quorate ingest SOURCE`".to_owned(),
+            _ => format!("with the whole files: `quorate ingest --replace {days} SOURCE{}`", list.concat()),
+        };
+        let is_markable = class == "events" && matches!(doubt, Doubt::Places(_));
+        let mark = if is_markable { format!("; to count it with these places marked as an outage: `quorate days mark {days}`") } else { String::new() };
+        Who::Engineer.has(
+            format!("{class}: {day} {doubt}{later}"),
+            format!("{mend}{mark}; to leave it out: `quorate days skip {days} --class {class}`; if it is right: `quorate days accept {days} --class {class}`"),
+        )
+    });
+    matters.collect()
+}
+
 /// A matter for each sealed day that got further files: only their sender knows whether they correct it or add to it.
-fn of_further_files(run: &Run<'_>, vault: &Vault, journal: &Journal) -> Vec<Waiting> {
+fn of_further_files(vault: &Vault, journal: &Journal) -> Vec<Waiting> {
     let mut days = BTreeMap::<(&str, Date), Vec<&Further>>::new();
-    for (class, it) in vault.further().filter(|it| !run.instance.config.run.accepts(it.1.day)) {
+    for (class, it) in vault.further().filter(|it| !vault.accepts(it.0, it.1.day)) {
         days.entry((class, it.day)).or_default().push(it);
     }
     let matters = days.into_iter().filter_map(|((class, day), files)| {
@@ -163,17 +216,17 @@ fn of_further_files(run: &Run<'_>, vault: &Vault, journal: &Journal) -> Vec<Wait
 }
 
 /// A matter for each class with days that a corrected list has not reached.
-fn of_outdated_days(run: &Run<'_>, vault: &Vault) -> Vec<Waiting> {
+fn of_outdated_days(vault: &Vault) -> Vec<Waiting> {
     let mut by_class = BTreeMap::<&str, Vec<Date>>::new();
     for (class, day) in vault.outdated_days() {
-        if !run.instance.config.run.accepts(day) {
+        if !vault.is_decided(class, day) {
             by_class.entry(class).or_default().push(day);
         }
     }
     let matters = by_class.into_iter().map(|(class, days)| {
         let days = spans(days.into_iter()).join(", ");
         Who::Engineer.has(
-            format!("{class}: {days} must be read again, since a list of customers or cells was corrected"),
+            format!("{class}: {days} must be read again, since a list of customers or cells was corrected, or rows came late"),
             "deliver their files again, or name them in `quorate ingest --replace DAYS SOURCE`; to keep the days as \
              they are, add them to `accept_days` under [run]",
         )
@@ -211,8 +264,8 @@ fn of_release(run: &Run<'_>, release: &Release, today: Date) -> Result<Option<Wa
     let remedy = match state {
         ReleaseState::Incomplete { overdue: true, .. } => DELIVER.to_owned(),
         ReleaseState::Undecided { .. } => {
-            "they are partial, outdated or have further files: correct them, or add them to `accept_days` \
-             under [run]; a series leaves out those in `skip_days`"
+            "they are partial, outdated or have further files: correct them, count them with `quorate days accept DAYS` \
+             (as `accept_days` does), or leave them out with `quorate days skip DAYS`"
                 .to_owned()
         }
         ReleaseState::Refused { .. } => {

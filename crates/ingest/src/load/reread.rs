@@ -1,4 +1,4 @@
-//! Reads loaded days again from their files, after a list of customers or cells was corrected.
+//! Reads loaded days again from their files, after a list of customers or cells was corrected, or many rows came late.
 //!
 //! Guarantee: a day is replaced only from every file that it was read from, with the same bytes and mapping, so it loses
 //! no row that the lists allow. Every known objection applies. A day whose files are gone stays as it is.
@@ -11,6 +11,7 @@ use jiff::civil::Date;
 use publication::Period;
 use vault::batch::sweep;
 use vault::clock::{Clock, DayRange};
+use vault::day_checks::Delivery;
 use vault::instance::Instance;
 use vault::keys::random_name;
 use vault::list_history::{DayFile, DaySources, dates_in};
@@ -29,6 +30,7 @@ use crate::sources::load_options::Terms;
 use crate::sources::months::Months;
 use crate::sources::side_files::SideFiles;
 use crate::store::Stores;
+use crate::store::name_dates::dates;
 
 /// 1 GB. Each list of a large operator corrects a few people, and to read the month again every night would take
 /// thirty loads. Beyond this size, days that no release waits for are read once the month is over.
@@ -87,10 +89,19 @@ pub fn reread(instance: &Instance, period: Period, clock: &dyn Clock) -> Result<
             }
         }
         if !done.is_empty() {
+            let is_late = |day: &Date| {
+                sources
+                    .checks
+                    .get(day)
+                    .is_some_and(|check| check.delivery == Delivery::CompletedLate)
+            };
+            let how = if done.iter().all(is_late) {
+                "with the rows that came late"
+            } else {
+                "under the corrected lists"
+            };
             let days = spans(done.into_iter()).join(", ");
-            outcome
-                .done
-                .push(format!("{}: read {days} again under the corrected lists", class.name()));
+            outcome.done.push(format!("{}: read {days} again {how}", class.name()));
         }
     }
     Ok(outcome)
@@ -164,6 +175,7 @@ fn find(
         return Err(lost("or its mapping has changed"));
     }
     file.label.clone_from(&origin.label);
-    file.is_of_other_month = Months::of(&file.mapping, &file.label).is_beside(period);
+    file.is_of_other_month = Months::of(&file.mapping, &file.label).is_beside(period)
+        || dates(&file.label).iter().any(|named| Period::of(*named) > period);
     Ok(file)
 }

@@ -55,6 +55,7 @@ mod guests;
 mod hold;
 mod homes;
 mod lasting_ids;
+mod late_rows;
 mod masts;
 mod outages;
 mod outdated;
@@ -63,6 +64,7 @@ mod public;
 mod replaced;
 mod side_step;
 mod sites;
+mod whole_days;
 
 /// What a batch works with and what it has done so far.
 pub struct Load<'door> {
@@ -312,6 +314,7 @@ impl<'door> Load<'door> {
             }
         }
         self.check_ids_last(files, &intake.guests, report)?;
+        self.judge_days(files, &intake, report)?;
         let taken: Vec<SourceFile> = files
             .iter()
             .filter(|it| !self.set_aside.contains(&it.mapping.class))

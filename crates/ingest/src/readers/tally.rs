@@ -8,7 +8,7 @@ use std::fs;
 use std::path::Path;
 
 use error::{Code, Error, Result, io_error};
-use roaring::RoaringTreemap;
+use roaring::{RoaringBitmap, RoaringTreemap};
 use serde::{Deserialize, Serialize};
 
 use crate::readers::unlocated_cells::Missed;
@@ -71,12 +71,50 @@ pub struct Tally {
     pub by_day: BTreeMap<u8, u64>,
     /// The days of the rows that the lists of customers and cells kept out.
     pub lost: LostDays,
+    /// The rows that came after their day was sealed, by the number of that day.
+    pub late: BTreeMap<u8, RowsOfPeople>,
+    /// Those whose cell no list places.
+    pub unplaced: BTreeMap<u8, RowsOfPeople>,
     /// The first and the last instant of them, epoch milliseconds.
     pub span: Option<(i64, i64)>,
     /// Kept events and web records by the hour of UTC.
     pub by_hour: [u64; 24],
     /// How long visits lasted: how many seconds by the number of their binary digits.
     pub lasted: BTreeMap<u32, u64>,
+}
+
+/// Some rejected rows, and whose they are.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct RowsOfPeople {
+    rows: u64,
+    people: RoaringBitmap,
+}
+
+impl RowsOfPeople {
+    /// Its people count for no more rows on average, which limits what a very busy one adds.
+    const OF_ONE_PERSON_MAX: u64 = 1_000;
+
+    /// Counts a row.
+    pub fn add(&mut self, person: u32) {
+        self.rows += 1;
+        self.people.insert(person);
+    }
+
+    fn join(&mut self, other: &Self) {
+        self.rows += other.rows;
+        self.people |= &other.people;
+    }
+
+    /// The rows of some parts together; none if they are of fewer people than a quorum.
+    pub fn of_a_quorum<'part>(parts: impl Iterator<Item = &'part Self>) -> u64 {
+        let mut all = Self::default();
+        parts.for_each(|part| all.join(part));
+        if all.people.len() < privacy::QUORUM.into() {
+            0
+        } else {
+            all.rows.min(Self::OF_ONE_PERSON_MAX * all.people.len())
+        }
+    }
 }
 
 /// The days that might have more rows under other lists.
@@ -337,6 +375,11 @@ impl Tally {
         self.lost.any |= other.lost.any;
         self.lost.by_number |= other.lost.by_number;
         self.lost.by_cell |= other.lost.by_cell;
+        for (days, more) in [(&mut self.late, &other.late), (&mut self.unplaced, &other.unplaced)] {
+            for (day, rows) in more {
+                days.entry(*day).or_default().join(rows);
+            }
+        }
         self.missed.join(&other.missed, 0);
         other.by_day.iter().for_each(|(day, rows)| self.add_day(*day, *rows));
         other.span.into_iter().for_each(|it| self.add_span(it));

@@ -164,9 +164,14 @@ impl Intake {
             if let Err(reason) = outcome
                 && let Some(moment) =
                     value_of(columns.instants, row).and_then(|it| self.calendar.locate(it))
-                && sealed.admits(moment.day, file).is_ok()
             {
-                tally.lost.add(moment.day, reason);
+                if sealed.admits(moment.day, file).is_ok() {
+                    tally.lost.add(moment.day, reason);
+                } else if let (Reason::LateRow, Some(person)) =
+                    (reason, known.status.and_then(Status::ordinal))
+                {
+                    tally.late.entry(moment.day).or_default().add(person);
+                }
             }
             if let Some((key, beside)) = tally.add(number, outcome) {
                 by_day[usize::from(key.day & 63)] += 1;
@@ -318,6 +323,7 @@ impl Intake {
         let Ok(pseudonym) = known.pseudonym else { return };
         let status = self.register.on(day, pseudonym, status);
         let event = Event { reason, day, person: status.ordinal().unwrap_or_default(), row };
+        tally.unplaced.entry(day).or_default().add(event.person);
         tally.missed.add(text_of(columns.names, at), event, |name| {
             let id = self.ids.read(Some(name));
             id.is_ok_and(|it| !self.register.find(self.pseudonymiser.subscriber(&it)).is_empty())

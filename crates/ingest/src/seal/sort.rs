@@ -19,6 +19,9 @@ const BUCKETS_A_DAY: u32 = 2_048;
 /// 65,536 rows: smaller buckets are sorted together.
 const GROUP_ROWS: usize = 1 << 16;
 
+/// Six rows a second for a whole day are a router's or a machine's, and nobody's phone. Memory need not hold more of one person.
+pub const PERSON_ROWS_MAX: usize = 500_000;
+
 /// What a row takes while it is sorted: it is held twice.
 const ROW_BYTES: u64 = 32;
 
@@ -87,18 +90,26 @@ impl Run {
             .filter_map(|(own, start)| Some((own.0, bytes.get(start..own.1)?)))
     }
 
-    /// Appends the rows of some buckets.
-    fn read(&self, buckets: &Range<u32>, out: &mut Vec<Row>) -> std::io::Result<()> {
+    /// Appends the rows of some buckets piece by piece, and lets `sift` see the list after each.
+    fn read(
+        &self,
+        buckets: &Range<u32>,
+        out: &mut Vec<Row>,
+        sift: &mut dyn FnMut(&mut Vec<Row>),
+    ) -> std::io::Result<()> {
         let [from, to] = [buckets.start, buckets.end].map(|edge| {
             let before = self.ends.partition_point(|it| it.0 < edge).checked_sub(1);
             before.map_or(0, |it| self.ends[it].1)
         });
-        match &self.bytes {
-            _ if from == to => {}
-            Stored::Memory(bytes) => out.extend(Row::all_of(&bytes[from..to], self.width)),
-            Stored::Disk(piece) => {
-                out.extend(Row::all_of(&piece.range(from, to - from)?, self.width));
+        for from in (from..to).step_by(GROUP_ROWS * self.width) {
+            let to = to.min(from + GROUP_ROWS * self.width);
+            match &self.bytes {
+                Stored::Memory(bytes) => out.extend(Row::all_of(&bytes[from..to], self.width)),
+                Stored::Disk(piece) => {
+                    out.extend(Row::all_of(&piece.range(from, to - from)?, self.width));
+                }
             }
+            sift(out);
         }
         Ok(())
     }
@@ -235,6 +246,14 @@ pub struct SortLimits<'path> {
     pub spill: &'path Path,
 }
 
+/// The rows of one day and some whole persons, ascending.
+#[derive(Clone, Copy)]
+pub struct Sorted<'rows> {
+    pub rows: &'rows [Row],
+    /// How many more rows there were of persons with over [`PERSON_ROWS_MAX`], who are left out whole.
+    pub of_machines: u64,
+}
+
 /// Sorts the rows of all runs. Several threads each `make` something of the rows of one day and some whole persons, and
 /// `take` gets these in order.
 ///
@@ -243,7 +262,7 @@ pub struct SortLimits<'path> {
 pub fn in_order<T: Send>(
     (runs, buckets): (&[Run], Buckets),
     limits: SortLimits<'_>,
-    make: impl Fn(&[Row]) -> T + Sync,
+    make: impl Fn(Sorted<'_>) -> T + Sync,
     mut take: impl FnMut(T) -> Result<()>,
 ) -> Result<()> {
     let groups = groups(runs, buckets);
@@ -308,20 +327,53 @@ struct Room {
 }
 
 impl Room {
+    /// Replaces `mixed` by the rows of a group, without those of machines; returns how many these had.
+    fn gather(
+        &mut self,
+        runs: &[Run],
+        group: &Range<u32>,
+        persons: &Range<u32>,
+    ) -> std::io::Result<u64> {
+        let index = |row: &Row| {
+            usize::try_from(person_of(row.key).saturating_sub(persons.start))
+                .unwrap_or_default()
+                .min(persons.len())
+        };
+        let (mut rows_of, mut counted, mut dropped) = (Vec::new(), 0, 0);
+        let mut sift = |rows: &mut Vec<Row>| {
+            // Most groups are too small to hold a machine, and are never counted.
+            if rows_of.is_empty() && rows.len() <= PERSON_ROWS_MAX {
+                return;
+            }
+            rows_of.resize(persons.len() + 1, 0);
+            let mut has_machine = false;
+            for row in &rows[counted..] {
+                rows_of[index(row)] += 1;
+                has_machine |= rows_of[index(row)] > PERSON_ROWS_MAX;
+            }
+            if has_machine {
+                dropped += rows.extract_if(.., |row| rows_of[index(row)] > PERSON_ROWS_MAX).count();
+            }
+            counted = rows.len();
+        };
+        self.mixed.clear();
+        runs.iter().try_for_each(|run| run.read(group, &mut self.mixed, &mut sift))?;
+        Ok(u64::try_from(dropped).unwrap_or(u64::MAX))
+    }
+
     /// The rows of a group, ascending: first by person, by counting, and then each person's few.
     fn sorted(
         &mut self,
         runs: &[Run],
         group: &Range<u32>,
         buckets: Buckets,
-    ) -> std::io::Result<&[Row]> {
-        self.mixed.clear();
-        runs.iter().try_for_each(|it| it.read(group, &mut self.mixed))?;
+    ) -> std::io::Result<Sorted<'_>> {
         let persons = buckets.persons(group.start).start..buckets.persons(group.end - 1).end;
+        let of_machines = self.gather(runs, group, &persons)?;
         let is_inside = |it: &Row| persons.contains(&person_of(it.key));
         if persons.len() > self.mixed.len() || !self.mixed.iter().all(is_inside) {
             self.mixed.sort_unstable();
-            return Ok(&self.mixed);
+            return Ok(Sorted { rows: &self.mixed, of_machines });
         }
         let index =
             |row: &Row| usize::try_from(person_of(row.key) - persons.start).unwrap_or_default();
@@ -340,7 +392,7 @@ impl Room {
             self.sorted[start..end].sort_unstable();
             start = end;
         }
-        Ok(&self.sorted)
+        Ok(Sorted { rows: &self.sorted, of_machines })
     }
 }
 
@@ -348,6 +400,38 @@ impl Room {
 mod tests {
     use super::*;
     use crate::record::sort_key::Key;
+
+    #[test]
+    fn a_machine_is_left_out_whole_and_its_neighbours_stay() {
+        let (folder, buckets) = (tempfile::tempdir().unwrap(), Buckets::of(&(0..3), 3));
+        let row = |person| Row {
+            key: Key { day: 32, person, what: 0, second: 0 }.pack(),
+            beside: 0,
+            activity: 0,
+        };
+        for (busy, kept) in [
+            (PERSON_ROWS_MAX, PERSON_ROWS_MAX + 2),
+            (PERSON_ROWS_MAX + 1, 2),
+            (2 * PERSON_ROWS_MAX, 2),
+        ] {
+            let mut sorter = Sorter::new(buckets, 1 << 30, |_| Ok(()));
+            sorter.take(&[vec![row(2)], vec![row(1); busy], vec![row(0)]].concat()).unwrap();
+            let (limits, mut found) =
+                (SortLimits { memory: 1 << 30, threads: 1, spill: folder.path() }, Vec::new());
+            let take = |sizes| {
+                found.push(sizes);
+                Ok(())
+            };
+            in_order(
+                (&[sorter.finish()], buckets),
+                limits,
+                |sorted| (sorted.rows.len(), sorted.of_machines),
+                take,
+            )
+            .unwrap();
+            assert_eq!(found, [(kept, u64::try_from(busy + 2 - kept).unwrap())]);
+        }
+    }
 
     #[test]
     fn rows_come_in_order_and_by_whole_persons_whatever_memory_and_threads_there_are() {
@@ -385,7 +469,8 @@ mod tests {
                     groups.push(it);
                     Ok(())
                 };
-                in_order((&spilled.runs, buckets), limits, <[Row]>::to_vec, take).unwrap();
+                in_order((&spilled.runs, buckets), limits, |sorted| sorted.rows.to_vec(), take)
+                    .unwrap();
                 assert_eq!(groups.concat(), all);
                 let day_and_person = |it: &Row| (day_of(it.key), person_of(it.key));
                 assert!(groups.iter().all(|it| day_of(it[0].key) == day_of(it[it.len() - 1].key)));

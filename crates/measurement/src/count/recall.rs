@@ -41,9 +41,10 @@ fn tables(
     list: usize,
     range: &Range<u32>,
 ) -> Result<Vec<(usize, Table)>> {
-    let days = settings.ground.iter().flat_map(|it| it.days());
+    // Homes and weights follow from all days that are counted, so leaving one out changes the rows of the others.
+    let days: Vec<_> = settings.ground.iter().flat_map(|ground| ground.days()).collect();
     let derivation = settings.derived.get(list).map(|it| &it.0);
-    days.map(|it| Ok((it.0, shelf.table(&(derivation, it, range))?))).collect()
+    days.iter().map(|day| Ok((day.0, shelf.table(&(derivation, day, &days, range))?))).collect()
 }
 
 /// Whether every table of a range is finished.

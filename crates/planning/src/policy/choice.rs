@@ -101,14 +101,14 @@ impl Policy {
         self.draft(folder, vec![PolicyText { name: MAIN.to_owned(), text: main.to_string() }])
     }
 
-    fn document(&self, folder: &Path) -> Result<DocumentMut> {
+    pub(super) fn document(&self, folder: &Path) -> Result<DocumentMut> {
         let text = self.files.first().map_or("", |it| it.text.as_str());
         text.parse().map_err(|cause: toml_edit::TomlError| {
             Error::policy(Code::P06, cause.message()).at(folder.join(MAIN).display())
         })
     }
 
-    fn draft(&self, folder: &Path, files: Vec<PolicyText>) -> Result<Draft> {
+    pub(super) fn draft(&self, folder: &Path, files: Vec<PolicyText>) -> Result<Draft> {
         let policy = Self::read_with(folder, &self.geography, &files)?;
         Ok(Draft {
             policy: Self { sites: self.sites.clone(), zones: self.zones.clone(), ..policy },

@@ -24,15 +24,18 @@ pub fn name_levels(folder: &Path, levels: &Levels) -> Result<()> {
     let main = folder.join("policy.toml");
     for file in PolicyFile::parse(&main, &read(&main)?)?.products.values() {
         let path = folder.join(file);
-        // A table's name may have two roles: `district_home_district`.
-        let text =
-            renamed(&read(&path)?, &["rows", "by", "name", "instead_of", "beside"], |name| {
-                let words: Vec<_> = name.split('_').map(|it| levels.own(it)).collect();
-                Cow::Owned(words.join("_"))
-            });
+        let text = with_names_of(&read(&path)?, levels);
         fs::write(&path, text).map_err(|cause| io_error("write", &path, &cause))?;
     }
     Ok(())
+}
+
+/// A product's file with the names of a geography's levels. A table's name may have two roles: `district_home_district`.
+pub(super) fn with_names_of(text: &str, levels: &Levels) -> String {
+    renamed(text, &["rows", "by", "name", "instead_of", "beside"], |name| {
+        let words: Vec<_> = name.split('_').map(|word| levels.own(word)).collect();
+        Cow::Owned(words.join("_"))
+    })
 }
 
 /// TOML with other strings in the values of some keys.

@@ -195,6 +195,12 @@ fn certificate(
     let pem = cluster::issue(instance, role, until)?;
     let written = std::fs::File::create_new(path).and_then(|mut it| it.write_all(pem.as_bytes()));
     written.map_err(|cause| io_error("write", path, &cause))?;
+    engine::status::note_certificate(
+        instance,
+        &role.to_string(),
+        until.saturating_sub(1.day()),
+        local_day(instance),
+    )?;
     output.result(&json!({ "file": path, "role": role.to_string(), "expires": until }), || {
         format!("wrote {}, which expires on {until}\nnext: copy it to the {role}'s machine, and run there: quorate {role} --certificate FILE", path.display())
     })

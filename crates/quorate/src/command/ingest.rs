@@ -64,7 +64,10 @@ impl Ingest {
             &mut at,
             &mut |mut report| {
                 if purpose == Purpose::Load {
-                    let reread = ingest::reread(&instance, report.period.parse()?, clock)?;
+                    let month: publication::Period = report.period.parse()?;
+                    // The first files of a month may complete the last day of the one before.
+                    report.warnings.extend(ingest::reread(&instance, month.before()?, clock)?.done);
+                    let reread = ingest::reread(&instance, month, clock)?;
                     report.warnings.extend(reread.done.into_iter().chain(reread.left));
                 }
                 if report.refused.is_some() {

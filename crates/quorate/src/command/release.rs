@@ -462,7 +462,7 @@ fn attempt(
         if outcome.publication.manifest.series.is_some() {
             for days in spans(run.left_out(product, period)?.into_iter()) {
                 say(&format!(
-                    "{product}: {days} is partial or has further files, and waits; --partial draws it"
+                    "{product}: {days} is partial or has further files, and is left out; `quorate days accept {days}` counts it"
                 ));
             }
         }

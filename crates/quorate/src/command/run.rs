@@ -9,7 +9,7 @@ use vault::clock::SystemClock;
 use vault::instance::Instance;
 
 use crate::command::config::idle;
-use crate::command::status::{days, section, waiting};
+use crate::command::status::{announce, days, section, waiting};
 use crate::nightly::{self, Mode, Report, Step};
 use crate::output::Output;
 use crate::telemetry::{Logs, Telemetry};
@@ -51,7 +51,7 @@ fn describe(report: &Report) -> String {
     if report.plan {
         text.push_str("this is a plan: nothing was changed or charged\n");
     } else if let Some(status) = &report.status {
-        text += &format!("\n{}\n{}", days(status), waiting(status));
+        text += &format!("\n{}\n{}{}", days(status), waiting(status), announce(&report.endings));
     }
     text
 }

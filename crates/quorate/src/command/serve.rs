@@ -110,7 +110,7 @@ impl Serve {
         let run: &'static Run<'static> = Box::leak(Box::new(run));
         let accounts = accounts(instance)?;
         let tls = match self.tls_cert.as_ref().zip(self.tls_key.as_ref()) {
-            Some((certificate, key)) => Some(tls(certificate, key)?),
+            Some((certificate, key)) => Some(tls(instance, certificate, key)?),
             None => None,
         };
         let runtime = tokio::runtime::Builder::new_multi_thread()
@@ -277,10 +277,16 @@ async fn stopped() {
     }
 }
 
-fn tls(own: &Path, key: &Path) -> Result<Tls> {
+fn tls(instance: &Instance, own: &Path, key: &Path) -> Result<Tls> {
     let read = |path: &Path| fs::read(path).map_err(|cause| io_error("read", path, &cause));
     let pem = read(own)?;
-    certificate::check(&pem, own, SystemClock.now())?;
+    let end = certificate::check(&pem, own, SystemClock.now())?;
+    engine::status::note_certificate(
+        instance,
+        "server",
+        instance.zone().to_datetime(end).date(),
+        super::local_day(instance),
+    )?;
     Tls::new(pem, &read(key)?).map_err(|cause| {
         Error::input(Code::I67, format!("TLS cannot be set up: {cause}"))
             .at(own.display())

@@ -4,7 +4,7 @@ use std::fmt::Write;
 use std::path::Path;
 
 use engine::run::{Program, Run};
-use engine::status::{Class, DayState, Status};
+use engine::status::{Class, DayState, Ending, Status, endings};
 use error::Result;
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
@@ -20,21 +20,34 @@ use crate::output::Output;
 /// Why a folder is not loaded yet.
 pub const UNMARKED: &str = "has no _SUCCESS, or files that are newer than it";
 
+#[derive(serde::Serialize)]
+struct Report<'status> {
+    #[serde(flatten)]
+    status: &'status Status,
+    endings: &'status [Ending],
+}
+
 pub fn run(folder: &Path, output: &Output) -> Result<()> {
     let instance = Instance::open(folder)?;
     let policy = Policy::read(&instance)?;
     let digest = code_hash_for(&policy)?;
     let run = Run::new(&instance, &policy, Program { name: PROGRAM, digest: &digest })?;
     let status = Status::read(&run)?;
-    output.result(&status, || {
+    let endings = endings(&run)?;
+    output.result(&Report { status: &status, endings: &endings }, || {
         let notes: Vec<String> = idle(&instance.config.run).collect();
-        describe(&status, &instance.zone()) + &notes.join("\n")
+        describe(&status, &endings, &instance.zone()) + &notes.join("\n")
     })
 }
 
-fn describe(status: &Status, zone: &TimeZone) -> String {
+fn describe(status: &Status, endings: &[Ending], zone: &TimeZone) -> String {
     let time = |it: Timestamp| zone.to_datetime(it).strftime("%Y-%m-%d %H:%M").to_string();
-    let mut text = format!("{} at {}\n\n{}\n", status.name, time(status.at), waiting(status));
+    let mut text = format!(
+        "{} at {}\n\n{}\n",
+        status.name,
+        time(status.at),
+        waiting(status) + &announce(endings)
+    );
     let run = status.last_run.map(|it| {
         let end = it.finished.map(|it| format!(", finished {}", time(it))).unwrap_or_default();
         format!("{}; started {}{end}", it.state.name(), time(it.started))
@@ -76,6 +89,14 @@ pub fn waiting(status: &Status) -> String {
     }
     status.waiting.iter().fold(String::new(), |mut text, it| {
         let _ = writeln!(text, "for an {}: {}\n  do: {}", it.who.name(), it.what, it.remedy);
+        text
+    })
+}
+
+/// What ends within a month, with the remedies.
+pub fn announce(endings: &[Ending]) -> String {
+    endings.iter().fold(String::new(), |mut text, Ending { what, last_day, remedy, .. }| {
+        let _ = writeln!(text, "to renew: {what} holds until {last_day}\n  do: {remedy}");
         text
     })
 }

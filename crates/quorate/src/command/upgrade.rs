@@ -1,5 +1,7 @@
 //! `quorate upgrade`: brings a data folder to this program's format.
 
+mod news;
+
 use std::fmt::Write;
 use std::path::Path;
 
@@ -10,6 +12,7 @@ use serde::Serialize;
 use vault::Vault;
 use vault::instance::Instance;
 
+use self::news::News;
 use crate::output::Output;
 
 /// How to upgrade.
@@ -18,6 +21,9 @@ pub struct Upgrade {
     /// Show the steps, without changing anything.
     #[arg(long)]
     plan: bool,
+    /// Also take the products, tables and lists of sites that a new folder would have.
+    #[arg(long, conflicts_with = "plan")]
+    take_new: bool,
 }
 
 /// What an upgrade reports.
@@ -27,6 +33,7 @@ struct Report<'done> {
     upgrade: &'done upgrade::Upgrade,
     /// The sites that the folder counted, and that this program takes for sensitive.
     sensitive_sites_added: &'done [String],
+    news: &'done News,
 }
 
 impl Upgrade {
@@ -39,9 +46,13 @@ impl Upgrade {
         }
         let upgrade::Upgrade { from, to, steps } = &done;
         let sites = Vec::from_iter(Vault::open(&instance)?.newly_sensitive_sites()?);
-        output.result(&Report { upgrade: &done, sensitive_sites_added: &sites }, || {
+        let mut news = News::of(&instance)?;
+        if self.take_new {
+            news.take(&Instance::open(folder)?)?;
+        }
+        output.result(&Report { upgrade: &done, sensitive_sites_added: &sites, news: &news }, || {
             if from == to {
-                return format!("the folder has format {to}, this program's: nothing to do");
+                return format!("the folder has format {to}, this program's: nothing to do") + &news.describe();
             }
             let verb = if self.plan { "would go" } else { "went" };
             let mut text = format!("the folder {verb} from format {from} to format {to}\n");
@@ -61,7 +72,7 @@ impl Upgrade {
             if self.plan {
                 text += ". Stop the services and run `quorate backup` first";
             }
-            text
+            text + &news.describe()
         })
     }
 }

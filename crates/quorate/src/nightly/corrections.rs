@@ -42,7 +42,7 @@ impl Night<'_> {
             // An accepted day is read again only when its folder changes.
             let is_changed =
                 self.steps.iter().any(|it| it.what.starts_with(&name(&delivery.folder)));
-            if self.instance.config.run.accepts(day) && !is_changed {
+            if vault.accepts(class, day) && !is_changed {
                 continue;
             }
             self.step("correction", |night| {

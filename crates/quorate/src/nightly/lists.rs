@@ -101,7 +101,7 @@ impl Night<'_> {
                 }
                 let mut waiting = vault.outdated_days().into_iter();
                 let is_awaited = waiting
-                    .any(|(_, day)| month.contains(day) && !night.instance.config.run.accepts(day));
+                    .any(|(class, day)| month.contains(day) && !vault.is_decided(class, day));
                 Ok(is_awaited.then(|| Step {
                     notes: reread.left,
                     ..Step::waiting(format!("{month} has outdated days"))

@@ -2,6 +2,7 @@
 
 mod catalogue;
 mod decisions;
+mod feeds;
 mod lists;
 mod quarter;
 #[path = "../../tests/command_line/site.rs"]

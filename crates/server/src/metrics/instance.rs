@@ -2,7 +2,7 @@
 //!
 //! Labels are classes, states, roles and months; never a partner, a user or a folder.
 
-use engine::status::{DayState, PeriodBudget, RunState, Status, Who};
+use engine::status::{DayState, Ending, PeriodBudget, RunState, Status, Who};
 use prometheus_client::metrics::family::Family;
 use prometheus_client::metrics::gauge::Gauge;
 use prometheus_client::registry::Registry;
@@ -15,13 +15,17 @@ const DAY_SECONDS: i64 = 86_400;
 type Labels = Vec<(&'static str, String)>;
 
 /// The gauges of a status; without one, only the gauge that says so.
-pub fn gauges(status: Option<&Status>) -> Registry {
+pub fn gauges(status: Option<&Status>, endings: &[Ending]) -> Registry {
     let mut all = Gauges(Registry::with_prefix("quorate"));
     all.one("status_readable", "1 if the state of the instance could be read", status.is_some());
     if let Some(status) = status {
         all.data(status);
         all.runs(status);
         all.resources(status);
+        let by_kind = Ending::KINDS.map(|kind| {
+            (vec![label("kind", kind)], endings.iter().filter(|ending| ending.kind == kind).count())
+        });
+        all.each("endings", "What must be renewed within a month, by kind", by_kind);
     }
     all.0
 }

@@ -61,6 +61,10 @@ impl Service {
         self.metrics.kept.set(self.limits.kept());
         self.metrics.answering.set(self.limits.answering());
         self.metrics.queued.set(self.limits.queued());
-        self.metrics.text(status.as_ref().ok())
+        let endings = engine::status::endings(self.run);
+        self.metrics.text_with_endings(
+            status.as_ref().ok().filter(|_| endings.is_ok()),
+            endings.as_deref().unwrap_or_default(),
+        )
     }
 }

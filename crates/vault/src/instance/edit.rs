@@ -1,4 +1,4 @@
-//! Sets one top-level key of `quorate.toml`, and keeps the operator's other lines and comments.
+//! Sets one key of `quorate.toml`, and keeps the operator's other lines and comments.
 
 use std::fs::{self, File, OpenOptions};
 use std::io::Write;
@@ -32,6 +32,25 @@ pub fn set_locale(root: &Path, timezone: &str, country: Option<&str>) -> Result<
     })
 }
 
+/// Adds ranges of days to `skip_days` under `[run]`.
+pub(crate) fn add_skip_days(root: &Path, ranges: &[String]) -> Result<()> {
+    rewrite(root, |text| {
+        let mut settings = parsed(text, "skip_days")?;
+        let listed = &mut settings.entry("run").or_insert_with(toml_edit::table)["skip_days"];
+        let mut days = listed.as_array().cloned().unwrap_or_default();
+        days.extend(ranges);
+        *listed = toml_edit::value(days);
+        Ok(settings.to_string())
+    })
+}
+
+fn parsed(text: &str, key: &str) -> Result<DocumentMut> {
+    text.parse().map_err(|_| {
+        Error::input(Code::I10, format!("`{key}` cannot be set in quorate.toml, which is not TOML"))
+            .remedy("`quorate doctor` shows the line")
+    })
+}
+
 pub(super) fn with_keys_dir(text: &str, keys: &Path) -> Result<String> {
     let keys = std::path::absolute(keys).map_err(|cause| io_error("resolve", keys, &cause))?;
     let path = keys.to_str().ok_or_else(|| {
@@ -42,10 +61,7 @@ pub(super) fn with_keys_dir(text: &str, keys: &Path) -> Result<String> {
 
 /// `text` with `key = value` at its top level.
 pub(super) fn with(text: &str, key: &str, value: Value) -> Result<String> {
-    let mut settings: DocumentMut = text.parse().map_err(|_| {
-        Error::input(Code::I10, format!("`{key}` cannot be set in quorate.toml, which is not TOML"))
-            .remedy("`quorate doctor` shows the line")
-    })?;
+    let mut settings = parsed(text, key)?;
     settings[key] = value.into();
     Ok(settings.to_string())
 }

@@ -121,7 +121,7 @@ impl Vault {
     /// `I50` when nothing is stored of the period; `F10` when the vault is damaged.
     pub fn copy_of(&self, period: Period, ordinals: &[u32]) -> Result<PersonCopy> {
         self.keys(period, &Kept::ALL)?;
-        let snapshot = self.snapshot(period)?;
+        let snapshot = self.snapshot_of_all_days(period)?;
         let land = Arc::clone(&snapshot.geography);
         let stay = stays_of(&snapshot.stays, ordinals)?;
         let guest = snapshot.stays.guests.iter().find(|it| ordinals.contains(&it.0));

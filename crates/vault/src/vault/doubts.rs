@@ -1,13 +1,16 @@
-//! Sealed days that may not be whole: partial ones, those for which further files came, and those read under a wrong list.
+//! Sealed days that may not be whole: doubtful and partial ones, those for which further files came, and those read under a wrong list.
 //!
-//! Whether a day is partial depends on totals over all its rows, as the acceptance of a load does (docs/promise.md).
+//! A doubtful day is in no snapshot until the operator decides on it. `is_partial` is a coarser rule that needs no stored
+//! check, and holds back only a series: it also covers days of earlier formats, and those of under a quorum. Source: inputs §9.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::sync::{Mutex, PoisonError};
 
 use jiff::civil::{Date, Weekday};
+use publication::Period;
 
+use super::day_checks::{DayCheck, Decision, Delivery, Doubt};
 use super::list_history::dates_in;
 use super::manifest::{Further, Manifest};
 use super::{DayHeld, Vault};
@@ -19,7 +22,110 @@ const HOURS_EARLY_MAX: u8 = 3;
 /// The sealed days of all months, by class.
 type Held = BTreeMap<&'static str, BTreeMap<Date, DayHeld>>;
 
+/// The classes of files that have days.
+pub(super) const CLASSES: [&str; 2] = ["events", "web"];
+
+/// A sealed day that nothing counts.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug)]
+pub struct LeftOut<'vault> {
+    pub class: &'static str,
+    pub day: Date,
+    pub why: WhyLeftOut<'vault>,
+}
+
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum WhyLeftOut<'vault> {
+    /// The next day's files will complete it.
+    Arriving,
+    /// It waits for the operator.
+    Doubtful(&'vault Doubt),
+    /// The operator does without it.
+    Skipped,
+}
+
 impl Vault {
+    pub(super) fn check_of(&self, class: &str, day: Date) -> Option<&DayCheck> {
+        self.manifest.lists.get(&Period::of(day).to_string())?.of_class(class).checks.get(&day)
+    }
+
+    pub(super) fn is_sealed(&self, class: &str, day: Date) -> bool {
+        let record = self.manifest.periods.get(&Period::of(day).to_string());
+        record.is_some_and(|record| record.days_of_class(class).contains_key(&day.to_string()))
+    }
+
+    /// Whether the operator has said, by a command or in the settings, that a day counts as it is loaded.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn accepts(&self, class: &str, day: Date) -> bool {
+        match self.check_of(class, day).and_then(|check| check.decision) {
+            Some(decision) => decision != Decision::Skip,
+            None => self.accept_days.iter().any(|days| days.contains(day)),
+        }
+    }
+
+    /// Whether a day needs nothing more of the operator, whatever is wrong with it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_decided(&self, class: &str, day: Date) -> bool {
+        self.accepts(class, day) || self.why_left_out(class, day) == Some(WhyLeftOut::Skipped)
+    }
+
+    /// None for a day that counts, or is not sealed.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn why_left_out(&self, class: &str, day: Date) -> Option<WhyLeftOut<'_>> {
+        let check = self
+            .check_of(class, day)
+            .filter(|_| self.is_sealed(class, day) && !self.accepts(class, day))?;
+        let is_in_skip_days = |day: Date| self.skip_days.iter().any(|days| days.contains(day));
+        let next = day.tomorrow().ok()?;
+        // `skip_days` also names days that nobody waits for, and a whole one of those counts.
+        if check.decision == Some(Decision::Skip) {
+            Some(WhyLeftOut::Skipped)
+        } else if check.delivery == Delivery::Arriving
+            && !self.is_sealed(class, next)
+            && !is_in_skip_days(next)
+        {
+            Some(WhyLeftOut::Arriving)
+        } else {
+            let doubt = check.doubt.as_ref()?;
+            Some(if is_in_skip_days(day) {
+                WhyLeftOut::Skipped
+            } else {
+                WhyLeftOut::Doubtful(doubt)
+            })
+        }
+    }
+
+    /// All sealed days that nothing counts, by class and day.
+    #[doc(hidden)]
+    pub fn days_left_out(&self) -> impl Iterator<Item = LeftOut<'_>> {
+        CLASSES.into_iter().flat_map(move |class| {
+            let days = self
+                .manifest
+                .lists
+                .values()
+                .flat_map(move |lists| lists.of_class(class).checks.keys());
+            days.filter_map(move |&day| {
+                Some(LeftOut { class, day, why: self.why_left_out(class, day)? })
+            })
+        })
+    }
+
+    /// The districts of a day, each with a bit for each local hour, that the operator declared to be out of service.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn marked_places(&self, day: Date) -> Option<&BTreeMap<String, u32>> {
+        match self.check_of("events", day)? {
+            DayCheck {
+                decision: Some(Decision::Mark), doubt: Some(Doubt::Places(places)), ..
+            } => Some(places),
+            _ => None,
+        }
+    }
+
     /// The files that came for sealed days and are not dealt with, each with its class.
     pub fn further(&self) -> impl Iterator<Item = (&'static str, &Further)> {
         let records = self.manifest.periods.values();

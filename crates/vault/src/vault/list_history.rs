@@ -10,6 +10,8 @@ use jiff::civil::Date;
 use publication::Period;
 use serde::{Deserialize, Serialize};
 
+use super::day_checks::DayCheck;
+
 /// The number of the period's first day: below it are the days of the period before.
 pub const FIRST_DAY: u8 = 32;
 
@@ -24,6 +26,19 @@ pub struct ListHistory {
     pub events: DaySources,
     pub web: DaySources,
     pub accepted: Vec<AcceptedChange>,
+}
+
+impl ListHistory {
+    /// Those of `web`, or else of `events`.
+    #[must_use]
+    pub fn of_class(&self, class: &str) -> &DaySources {
+        if class == "web" { &self.web } else { &self.events }
+    }
+
+    /// The same, to be changed.
+    pub fn of_class_mut(&mut self, class: &str) -> &mut DaySources {
+        if class == "web" { &mut self.web } else { &mut self.events }
+    }
 }
 
 /// The files of one class that came together.
@@ -90,12 +105,25 @@ pub struct DaySources {
     pub with_unknown_numbers: u64,
     /// The days that lost rows because no list placed their cell.
     pub with_unknown_cells: u64,
-    /// The days that were read under a list which has since been corrected.
+    /// The days that were read under a list which has since been corrected, or before many of their rows came.
     pub outdated: u64,
     /// Those of them whose figures would be wrong, so that releases wait.
     pub held_back: u64,
     /// The days on which the operator has accepted the turnover of ids.
     pub ids_accepted: u64,
+    /// How each day compares with usual ones.
+    pub checks: BTreeMap<Date, DayCheck>,
+}
+
+impl DaySources {
+    /// Records a file, with the days for which it is recorded already.
+    pub fn add_file(&mut self, mut file: DayFile) {
+        let same = self.files.extract_if(.., |known| {
+            known.origin.hash == file.origin.hash && known.mapping_digest == file.mapping_digest
+        });
+        file.days = same.fold(file.days, |days, known| days | known.days);
+        self.files.push(file);
+    }
 }
 
 /// A file of events or web records.
@@ -106,7 +134,7 @@ pub struct DayFile {
     /// The digest of its mapping's text: under another mapping the same bytes may be other rows.
     pub mapping_digest: String,
     pub bytes: u64,
-    /// The days for which it had rows in time.
+    /// The days for which it had rows in time, and those that it completed.
     pub days: u64,
 }
 

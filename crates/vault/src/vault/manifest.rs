@@ -392,6 +392,13 @@ impl PeriodRecord {
         [&self.visit, &self.presence, &self.stay, &self.earlier_homes]
     }
 
+    /// The sealed days of `web`, or else of `events`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn days_of_class(&self, class: &str) -> &Days {
+        if class == "web" { &self.visit.days } else { &self.presence.days }
+    }
+
     /// Every file that has rows of persons.
     pub(super) fn of_people_mut(&mut self) -> impl Iterator<Item = &mut Stored> {
         let lists = [&mut self.people, &mut self.pseudonyms, &mut self.holders, &mut self.guests];

@@ -16,6 +16,17 @@ use super::manifest::{ListVersion, Stored, damaged};
 const FIRST_BUILT_IN_SITES: usize = 220;
 
 impl Vault {
+    /// Whether later months would be loaded with the sites and hosts of an earlier program.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_older_web_lists(&self) -> bool {
+        let current_roles = blake3::hash(reference::roles::BUILT_IN.as_bytes()).to_hex();
+        let has_older_roles =
+            |newest: ListVersion| newest.roles.is_none_or(|roles| roles.hash != *current_roles);
+        self.manifest.web.built_in_sites != Some(SiteList::built_in().sites.len())
+            || self.list_versions().pop().is_some_and(has_older_roles)
+    }
+
     /// The site list of the newest month, or the built-in one while no web record was ever loaded.
     ///
     /// # Errors

@@ -15,7 +15,7 @@ use crate::record::schema::Class;
 use crate::reports::load_report::IngestReport;
 use crate::seal::held_rows::{self, Held};
 use crate::seal::intake::{Intake, SealedSet};
-use crate::seal::sort::SortLimits;
+use crate::seal::sort::{PERSON_ROWS_MAX, SortLimits};
 use crate::seal::table_pipeline::{self, Take};
 use crate::seal::{
     DayTable, DayWriter, Masts, Of, Places, PresenceTable, SealedDays, Sealer, StayGround,
@@ -270,7 +270,9 @@ impl Load<'_> {
         };
         let stem = format!("{}/held-{name}-{}", self.period, self.record.batches.len());
         let (mut kept_back, mut dropped) = (Held::new(self.batch, stem, self.keys.clone()), [0; 4]);
+        let mut of_machines = 0;
         let mut take = |sealed: crate::seal::SealedRows| {
+            of_machines += sealed.of_machines;
             let own = [
                 sealed.dropped.duplicates,
                 sealed.dropped.elsewhere,
@@ -296,6 +298,8 @@ impl Load<'_> {
         self.book.note(super::sites::unstated_minutes(&files, &by_file).into_iter().collect());
         let sealed = if class == Class::Web { intake.visit } else { intake.presence };
         self.trace_days(class, sealed, sealer.taken, files.iter().zip(&by_file));
+        self.count_rows_of_days(class, sealed, sealer.taken, &by_file);
+        self.complete_by_late_rows(class, &files, &by_file)?;
         for (file, tally) in files.iter().zip(by_file) {
             note_further(&mut record, (file, &tally), &report.batch);
             self.book.add(file, tally);
@@ -306,6 +310,10 @@ impl Load<'_> {
                 .zip(dropped)
         {
             self.book.take_back(class, reason, rows);
+        }
+        if of_machines > 0 {
+            self.book.take_back(class, Reason::ExcludedSubscriber, of_machines);
+            report.warnings.push(format!("{stage}: subscribers with over {PERSON_ROWS_MAX} rows on a day are taken for machines, and left out of that day"));
         }
         report.rows_held.insert(name, kept_back.rows);
         record.held = kept_back.finish()?;
@@ -484,7 +492,7 @@ impl Load<'_> {
 }
 
 /// Records a file that names a sealed day and brings late rows, and forgets one whose rows were read again. Late rows in
-/// the file of a later day are usual, and are not recorded.
+/// the file of a later day are a matter of `late_rows.rs`.
 fn note_further(record: &mut TableRecord, (file, tally): (&SourceFile, &Tally), batch: &str) {
     if file.only.is_some() {
         record.further.retain(|it| it.hash != file.bytes_hash());

@@ -18,7 +18,7 @@ use crate::people::roster;
 use crate::readers::rows::{flag_of, text_of, value_of};
 use crate::record::fields::customers;
 use crate::record::sort_key::{Key, Row};
-use crate::seal::sort::{Buckets, SortLimits, Sorter, Spilled, in_order};
+use crate::seal::sort::{Buckets, SortLimits, Sorted, Sorter, Spilled, in_order};
 use crate::sources::discovery::SourceFile;
 use measurement::count::homes_for_next_month;
 use publication::Period;
@@ -132,7 +132,9 @@ impl Load<'_> {
         let number = self.record.batches.len();
         let stem = format!("{}/earlier-homes-{number}", self.period);
         let mut writer = TableWriter::stage(self.batch, &stem, &COLUMNS, &self.keys)?;
-        let unpacked = |rows: &[Row]| rows.iter().map(|it| Key::unpack(it.key)).collect::<Vec<_>>();
+        let unpacked = |sorted: Sorted<'_>| {
+            sorted.rows.iter().map(|it| Key::unpack(it.key)).collect::<Vec<_>>()
+        };
         in_order(
             (&spilled.runs, buckets),
             SortLimits { memory, threads: 1, spill: &spill },

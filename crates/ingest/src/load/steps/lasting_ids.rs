@@ -5,7 +5,7 @@ use std::ops::Range;
 
 use error::{Code, Error, Result};
 use roaring::RoaringBitmap;
-use vault::list_history::{DaySources, FIRST_DAY};
+use vault::list_history::FIRST_DAY;
 use vault::manifest::Days;
 use vault::table::{Table, row_count};
 
@@ -35,13 +35,13 @@ impl Load<'_> {
             if feed.is_empty() {
                 continue;
             }
-            let mut accepted = self.sources_of(class).ids_accepted & !replaced;
+            let mut accepted = self.lists.sources(class).ids_accepted & !replaced;
             if let Some(finding) = self.turnover_in(&feed, guests, accepted)? {
                 self.hold_feed(&feed, &finding, report)?;
-                let sealed = self.sealed_days_of(class);
+                let sealed = self.record.days_of_class(class.name());
                 accepted = self.calendar.set(|date| sealed.contains_key(&date.to_string()));
             }
-            self.sources_of(class).ids_accepted = accepted;
+            self.lists.sources(class).ids_accepted = accepted;
         }
         Ok(())
     }
@@ -120,7 +120,7 @@ impl Load<'_> {
         let origin = if has_one_list { Origin::OneList } else { Origin::Open };
         let class = feed[0].mapping.class;
         let layout = if class == Class::Web { Layout::Visits } else { Layout::Presence };
-        match judge(&subscribers, self.sealed_days_of(class), layout, origin)? {
+        match judge(&subscribers, self.record.days_of_class(class.name()), layout, origin)? {
             // Of visitors, only stays are stored.
             None if !visitors.is_empty() && feed.iter().any(|file| file.mapping.keeps_visitors) => {
                 judge(&visitors, &self.record.stay.days, Layout::Stays, Origin::Abroad)
@@ -141,15 +141,6 @@ impl Load<'_> {
 
     fn tables_of_people(&self) -> Result<Vec<Table>> {
         self.record.people.iter().map(|stored| self.staged_or_stored(stored)).collect()
-    }
-
-    fn sealed_days_of(&self, class: Class) -> &Days {
-        if class == Class::Web { &self.record.visit.days } else { &self.record.presence.days }
-    }
-
-    fn sources_of(&mut self, class: Class) -> &mut DaySources {
-        let history = &mut self.lists.history;
-        if class == Class::Web { &mut history.web } else { &mut history.events }
     }
 }
 

@@ -35,11 +35,12 @@ impl Load<'_> {
             sources.with_unknown_numbers |= tally.lost.by_number;
             sources.with_unknown_cells |= tally.lost.by_cell;
             let (origin, mapping_digest) = (file.origin(), file.mapping_digest());
-            let same = sources.files.extract_if(.., |known| {
-                known.origin.hash == origin.hash && known.mapping_digest == mapping_digest
+            sources.add_file(DayFile {
+                origin,
+                mapping_digest,
+                bytes: file.bytes,
+                days: tally.days() | tally.lost.any,
             });
-            let days = same.fold(tally.days() | tally.lost.any, |days, known| days | known.days);
-            sources.files.push(DayFile { origin, mapping_digest, bytes: file.bytes, days });
         }
         sources.files.retain(|file| file.days != 0);
     }

@@ -8,6 +8,7 @@ use std::path::{Path, PathBuf};
 
 use encoding_rs::UTF_8;
 use error::{Code, Error, Result, io_error};
+use vault::visit::SITES_MAX;
 
 use crate::mapping::CsvOptions;
 use crate::readers::rows::delimited::{Delimited, OPEN_QUOTE};
@@ -18,6 +19,12 @@ use crate::sources::file_format::{Packing, unmarked};
 
 /// 64 MB: a hundred times the longest list of sites.
 const BYTES_MOST: u64 = 64_000_000;
+
+/// Four lines for each site of the longest list, which leaves room for its hosts and brands.
+const ROWS_MOST: usize = 4 * SITES_MAX;
+
+/// Each field takes some dozens of bytes in memory, however short it is.
+const FIELDS_MOST: usize = 8 * ROWS_MOST;
 
 /// The fields of a row, and the number of its line in the file.
 type Numbered = (usize, Vec<String>);
@@ -119,6 +126,7 @@ fn rows(text: &str, names: &[&str]) -> Result<Vec<Numbered>> {
     let mut reader = Delimited::of_fields(bytes.as_slice(), &options);
     let (mut all, mut line, mut counted) = (Vec::<Numbered>::new(), 1, 0);
     reader.skip_lines(options.skip).map_err(|cause| Error::input(Code::I34, cause.to_string()))?;
+    let mut fields_kept = 0;
     loop {
         let blank = reader.rest().iter().take_while(|it| **it == b'\n').count();
         let start = bytes.len() - reader.rest().len() + blank;
@@ -154,6 +162,14 @@ fn rows(text: &str, names: &[&str]) -> Result<Vec<Numbered>> {
             let what = format!("it has {} fields, and the header {}", fields.len(), header.len());
             return Err(wrong(&what).allowed("as many fields in each line"));
         } else if filled(&fields) > 0 {
+            fields_kept += fields.len();
+            if all.len() > ROWS_MOST || fields_kept > FIELDS_MOST {
+                return Err(Error::input(Code::I46, "the list is too long")
+                    .allowed(format!(
+                        "{SITES_MAX} sites, in at most {ROWS_MOST} lines and {FIELDS_MOST} fields"
+                    ))
+                    .remedy("keep the most visited sites, and only the columns that are used"));
+            }
             all.push((line, fields));
             // Below the header, a sensitive site must not be lost as a comment.
             reader.keep_marked_rows();
@@ -183,6 +199,12 @@ impl Row<'_> {
 
 #[cfg(test)]
 mod tests {
+    #[test]
+    fn a_list_that_is_too_long_is_refused_before_its_end() {
+        let text = format!("site\n{}\"never closed\n", "a.example\n".repeat(super::ROWS_MOST + 1));
+        assert_eq!(super::rows(&text, &["site"]).unwrap_err().code(), "I46");
+    }
+
     #[test]
     fn a_quote_that_swallows_sites_is_found() {
         for (rows, line) in [

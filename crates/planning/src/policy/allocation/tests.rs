@@ -424,3 +424,34 @@ fn an_area_that_is_an_authority_is_measured_once_with_the_noise_of_both() {
     assert!(area.threshold().unwrap() > 550 && area.threshold() == authority.threshold());
     assert!(authority.cost.rho.nano() <= 1_000);
 }
+
+#[test]
+fn an_older_policy_takes_what_it_lacks_and_keeps_its_edits() {
+    let (folder, new) = catalogue(&[]);
+    assert!(new.as_ref().unwrap().lacking(folder.path()).is_empty());
+    new.unwrap().without(folder.path(), "trips").unwrap().write(folder.path()).unwrap();
+    let path = folder.path().join("presence.toml");
+    let older = std::fs::read_to_string(&path)
+        .unwrap()
+        .rsplit_once("[[family]]")
+        .unwrap()
+        .0
+        .replace("128", "64");
+    std::fs::write(&path, &older).unwrap();
+    let lacking = read(&folder).unwrap().lacking(folder.path());
+    let named: Vec<String> = lacking
+        .iter()
+        .map(|lacks| format!("{} {}", lacks.product, lacks.tables.concat()))
+        .collect();
+    assert_eq!(named, ["presence district_daypart_day_type", "trips "]);
+    for lacks in lacking {
+        read(&folder)
+            .unwrap()
+            .completed(folder.path(), lacks.product)
+            .unwrap()
+            .write(folder.path())
+            .unwrap();
+    }
+    assert!(read(&folder).unwrap().lacking(folder.path()).is_empty());
+    assert!(std::fs::read_to_string(&path).unwrap().starts_with(&older));
+}

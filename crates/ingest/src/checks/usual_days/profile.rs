@@ -1,0 +1,120 @@
+//! How many different people a day has: in all, in each hour, and in each district and span of hours.
+
+use error::Result;
+use jiff::civil::Date;
+use privacy::QUORUM;
+use vault::day_checks::SPAN_HOURS;
+
+pub const SPANS: usize = 8;
+
+/// A person in an hour. For web records the district is that of the home.
+#[derive(Clone, Copy)]
+pub struct Seen {
+    pub person: u32,
+    pub district: Option<u16>,
+    pub hour: u8,
+}
+
+impl Seen {
+    pub const fn span(self) -> u8 {
+        self.hour / SPAN_HOURS
+    }
+}
+
+/// The sealed days of one class.
+pub trait Feed {
+    /// Gives the rows of a day for a sample of its month's people, by person and district.
+    fn read(&self, day: Date, each: &mut dyn FnMut(Seen)) -> Result<()>;
+
+    /// What a day's counts are multiplied by, to be of as many customers as the judged month's sample.
+    fn scale(&self, day: Date) -> f64;
+
+    /// A bit for each local hour that the day has; a change of the clock skips one.
+    fn hours(&self, day: Date) -> u32;
+
+    /// Whether the operator's list of outages has a district on a day, or a sensitive place shuts masts there.
+    fn explains_silence(&self, day: Date, district: u16) -> bool;
+
+    fn code_of(&self, district: u16) -> String;
+}
+
+#[derive(Clone, Default)]
+pub struct Profile {
+    pub people: f64,
+    pub by_hour: [f64; 24],
+    /// By the number of the district.
+    pub by_place: Vec<[f64; SPANS]>,
+}
+
+impl Profile {
+    pub fn read(feed: &dyn Feed, day: Date) -> Result<Self> {
+        let (mut profile, scale) = (Self::default(), feed.scale(day));
+        let (mut last, mut hours_counted, mut spans_counted) = (None::<Seen>, 0_u32, 0_u8);
+        feed.read(day, &mut |seen| {
+            match last.replace(seen).filter(|last| last.person == seen.person) {
+                None => {
+                    (profile.people, hours_counted, spans_counted) = (profile.people + scale, 0, 0);
+                }
+                Some(last) if last.district != seen.district => spans_counted = 0,
+                Some(_) => {}
+            }
+            if hours_counted >> seen.hour & 1 == 0 {
+                profile.by_hour[usize::from(seen.hour)] += scale;
+            }
+            if let Some(district) =
+                seen.district.map(usize::from).filter(|_| spans_counted >> seen.span() & 1 == 0)
+            {
+                if profile.by_place.len() <= district {
+                    profile.by_place.resize(district + 1, [0.0; SPANS]);
+                }
+                profile.by_place[district][usize::from(seen.span())] += scale;
+            }
+            hours_counted |= 1 << seen.hour;
+            spans_counted |= 1 << seen.span();
+        })?;
+        Ok(profile)
+    }
+
+    /// The lower median of each count, so that one crowd does not make the next day look empty.
+    pub fn usual(days: &[&Self]) -> Self {
+        let median = |count: &dyn Fn(&Self) -> f64| {
+            let mut counts: Vec<f64> = days.iter().map(|day| count(day)).collect();
+            counts.sort_by(f64::total_cmp);
+            counts.get(counts.len().saturating_sub(1) / 2).copied().unwrap_or_default()
+        };
+        let districts = days.iter().map(|day| day.by_place.len()).max().unwrap_or_default();
+        Self {
+            people: median(&|day| day.people),
+            by_hour: std::array::from_fn(|hour| median(&|day| day.by_hour[hour])),
+            by_place: (0..districts)
+                .map(|district| {
+                    std::array::from_fn(|span| median(&|day| day.in_place(district)[span]))
+                })
+                .collect(),
+        }
+    }
+
+    pub fn in_place(&self, district: usize) -> [f64; SPANS] {
+        self.by_place.get(district).copied().unwrap_or_default()
+    }
+
+    /// The hours of all its people together.
+    pub fn activity(&self) -> f64 {
+        self.by_hour.iter().sum()
+    }
+
+    /// How differently two days spread their activity over the hours, from 0 to 2.
+    pub fn distance_to(&self, other: &Self) -> f64 {
+        let [activity, other_activity] = [self, other].map(|day| day.activity().max(1.0));
+        self.by_hour
+            .iter()
+            .zip(other.by_hour)
+            .map(|(people, others)| (people / activity - others / other_activity).abs())
+            .sum()
+    }
+}
+
+/// Whether `found` people are under a share of the `usual` ones, by a quorum and by five standard deviations of chance.
+pub fn falls_short(found: f64, usual: f64, share: f64) -> bool {
+    found < share * usual && usual - found >= f64::from(QUORUM).max(5.0 * usual.sqrt())
+}

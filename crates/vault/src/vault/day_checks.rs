@@ -1,0 +1,139 @@
+//! What a load found when it held a day against usual ones, and what the operator decided. Nothing here names a person.
+//!
+//! The rules are in `ingest/src/checks/usual_days.rs`, and `doubts.rs` says which days are counted.
+
+use std::collections::BTreeMap;
+use std::fmt;
+
+use serde::{Deserialize, Serialize};
+
+/// A place is judged in spans of three hours.
+pub const SPAN_HOURS: u8 = 3;
+
+/// A sentence names so many places.
+const PLACES_NAMED: usize = 5;
+
+/// One sealed day of events or of web records.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields, default)]
+pub struct DayCheck {
+    /// The rows of its files that were kept, in whole hundreds.
+    pub hundreds_of_rows: u64,
+    /// The thousandths of its rows whose cell no list places; zero unless they are of a quorum of people.
+    pub unplaced_permille: u64,
+    pub basis: Basis,
+    pub delivery: Delivery,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub doubt: Option<Doubt>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub decision: Option<Decision>,
+}
+
+/// What a day was held against.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Basis {
+    /// Enough days of its kind; or it was loaded before days were judged.
+    #[default]
+    Settled,
+    /// Too few, so it is judged again when more have come.
+    Provisional,
+    /// A day before it that the operator accepted, or one that followed that day.
+    AcceptedDay,
+}
+
+/// When the rows of a day come.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Delivery {
+    #[default]
+    InTime,
+    /// The days before it were completed by the next day's files, and so it will be.
+    Arriving,
+    /// Later files had many of them.
+    CompletedLate,
+}
+
+/// Why a day is probably not whole.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Doubt {
+    FewPeople {
+        percent: u8,
+    },
+    LittleActivity {
+        percent: u8,
+    },
+    /// A bit for each local hour.
+    Hours(u32),
+    /// By the code of a district, a bit for each local hour.
+    Places(BTreeMap<String, u32>),
+    UnknownCells {
+        permille: u64,
+    },
+}
+
+/// What the operator chose for a sealed day.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Decision {
+    /// It counts as it is.
+    Accept,
+    /// It counts, and its silent places are declared as an outage.
+    Mark,
+    /// It is left out of everything.
+    Skip,
+}
+
+impl fmt::Display for Doubt {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::FewPeople { percent } => write!(
+                out,
+                "has {percent} % of the usual people, so a part of its files may be missing"
+            ),
+            Self::LittleActivity { percent } => {
+                write!(out, "has {percent} % of the usual activity, so its files may be incomplete")
+            }
+            Self::Hours(hours) => write!(
+                out,
+                "lacks rows {}, so a probe may have been down, or the rows may come later",
+                times(*hours)
+            ),
+            Self::Places(places) => {
+                let mut named: Vec<String> = places
+                    .iter()
+                    .take(PLACES_NAMED)
+                    .map(|(code, hours)| format!("{code} {}", times(*hours)))
+                    .collect();
+                named.extend(
+                    (places.len() > PLACES_NAMED)
+                        .then(|| format!("{} more places", places.len() - PLACES_NAMED)),
+                );
+                write!(
+                    out,
+                    "lacks the usual people of {}, so masts or a probe may have been down",
+                    named.join(", ")
+                )
+            }
+            Self::UnknownCells { permille } => {
+                write!(
+                    out,
+                    "has {}.{} % of its rows in unknown cells, so the list of cells may be out of date",
+                    permille / 10,
+                    permille % 10
+                )
+            }
+        }
+    }
+}
+
+/// Such as `from 09:00 to 12:00 and from 15:00 to 16:00`.
+fn times(hours: u32) -> String {
+    let hours: Vec<u8> = (0..24).filter(|hour| hours >> hour & 1 == 1).collect();
+    let runs = hours.chunk_by(|hour, next| hour + 1 == *next);
+    let runs: Vec<String> = runs
+        .map(|run| format!("from {:02}:00 to {:02}:00", run[0], run[run.len() - 1] + 1))
+        .collect();
+    runs.join(" and ")
+}
