@@ -139,7 +139,7 @@ pub struct Run<'run> {
     pub seen: Seen,
     /// The facts of answers that were read.
     pub known: Answers,
-    /// Whether a product may cover fewer days of its month than the policy asks for, and a series draw doubtful days.
+    /// Whether a product may cover fewer days of its month than the policy asks for, and a series draw unsettled days.
     pub partial: bool,
 }
 

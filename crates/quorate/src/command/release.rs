@@ -152,7 +152,7 @@ pub struct RunArguments {
     /// Why it is measured again; recipients read it in their notice. Do not name people.
     #[arg(long, value_name = "TEXT", requires = "correct")]
     reason: Option<String>,
-    /// Accept a month with fewer days than the policy asks for, and in a series days that are partial or have further files.
+    /// Accept a month with fewer days than the policy asks for, or without its doubtful days; and in a series, days that have further files.
     #[arg(long)]
     partial: bool,
 }
