@@ -232,17 +232,18 @@ impl Rest {
             parts.iter().filter(|part| part.state == State::Published).collect();
         let measured = Support::sum(published.iter().map(|part| &part.support));
         // The hidden people were missed as the published ones were, so they get their correction and their errors.
-        let times_published =
-            ((total.number - measured.number) / measured.number.max(1.0)).max(0.0);
-        let noise = total.number_noise.hypot(measured.number_noise) / measured.number.max(1.0);
-        let times_published = Quantity::exact(times_published).with_error(
-            Source::noise().of("rest"),
-            noise.min(times_published),
-            noise,
-        );
+        let published_number = measured.number.max(1.0);
+        let noise = total.number_noise / published_number;
+        let times_published = Quantity::exact((total.number / published_number).max(1.0))
+            .with_error(Source::noise().of("rest"), noise, noise);
         let estimated = Quantity::sum(published.iter().filter_map(|part| part.published()));
+        // The whole has the noise of the total alone: what noise adds to a part, it takes from the rest.
+        let whole = estimated
+            .clone()
+            .with_noise_times(0.0)
+            .combine(&times_published, |published, times| published * times);
         Some(Self {
-            quantity: estimated.combine(&times_published, |published, times| published * times),
+            quantity: whole.combine(&estimated, |whole, published| whole - published),
             customers: measured.rest_of(total).max(0.0),
         })
     }

@@ -271,3 +271,21 @@ fn visits_are_no_sum_of_lengths_and_two_products_give_no_change() {
         Some(crate::Comparison::Break(crate::Break::OtherMethod))
     ));
 }
+
+#[test]
+fn the_share_of_the_only_published_part_keeps_the_noise_of_that_part() {
+    let sites = (D::Site, &["argos.co.uk"][..]);
+    let mut release = Release::new("web_audience", "2026-10", "1-14")
+        .with(&[sites], &[], |_| 2_000.0)
+        .with(&[sites, (D::AgeBand, &["18-24", "25-34"])], &[], |row| {
+            if row[1] == "18-24" { 400.0 } else { 0.0 }
+        });
+    release.manifest.cells_withdrawn = 1;
+    let request = Request::new(&measure::AUDIENCE).by(D::Site).by(D::AgeBand).in_form(Form::Share);
+    let share = Operator::of([release]).all(&request).iter().find_map(Estimate::figure).unwrap();
+    // 340 to 460 people of 2,000.
+    assert!(
+        (16.0..=17.1).contains(&share.low) && (22.9..24.0).contains(&share.high.unwrap()),
+        "{share:?}"
+    );
+}
