@@ -185,7 +185,7 @@ fn of_doubtful_days(vault: &Vault, journal: &Journal) -> Vec<Waiting> {
         let is_markable = class == "events" && matches!(doubt, Doubt::Places(_));
         let mark = if is_markable { format!("; to count it with these places marked as an outage: `quorate days mark {days}`") } else { String::new() };
         Who::Engineer.has(
-            format!("{class}: {day} {doubt}{later}"),
+            format!("{class}: {day} waits for a decision: it {doubt}{later}"),
             format!("{mend}{mark}; to leave it out: `quorate days skip {days} --class {class}`; if it is right: `quorate days accept {days} --class {class}`"),
         )
     });

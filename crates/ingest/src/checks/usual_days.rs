@@ -1,4 +1,4 @@
-//! Holds a day against usual ones: by unknown cells, hours, places, people and activity. Only a lack is a doubt.
+//! Holds a day against usual ones: by unknown cells, clock, hours, places, people and activity. Only a lack is a doubt.
 //!
 //! Working days usually have 6,000 people, each in 9 hours. On Thursday 3,600 come, still in 9 hours each: a part of the files is
 //! missing. On a quiet day 5,100 come, in 7 hours each: phones that are used less are also seen less, so that is no doubt.
@@ -217,6 +217,9 @@ impl<'feed> Judge<'feed> {
         let permille = self.days[&day].unplaced_permille;
         if permille >= usually_unplaced + UNPLACED_PERMILLE {
             return Ok(Some(Doubt::UnknownCells { permille }));
+        }
+        if let Some(hours) = found.shift_from(&usual).filter(|_| limits.is_like) {
+            return Ok(Some(Doubt::Shifted { hours }));
         }
         let (level, clock_hours) = (level(&found, &usual), self.feed.hours(day));
         let mut shortfalls = places::shortfalls(&found, &usual, level);

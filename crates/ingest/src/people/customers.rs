@@ -139,6 +139,7 @@ impl Customers<'_> {
             let sim = self.sim(chunk, row, mapping);
             refused.extend(sim.is_err().then_some(row));
             if let Some(sim) = tally.add(number, sim) {
+                tally.consenting += u64::from(sim.consent);
                 if tally.phone_numbers.of < NUMBERS_LOOKED_AT
                     && let Ok(id) =
                         self.ids.read(text_of(chunk.text(customers::SUBSCRIBER_ID), row))

@@ -47,7 +47,9 @@ fn little_memory_and_one_thread_make_the_same_files() {
 
 #[test]
 fn days_are_sorted_and_distinct() {
-    let world = World::new();
+    let mut world = World::new();
+    // The third day has only its first hour.
+    world.instance.config.run.accept_days = vec!["2026-10-03".parse().unwrap()];
     world.tolerate_wrong_rows();
     busy(&world);
     let report = world.ingest().unwrap();

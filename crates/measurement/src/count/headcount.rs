@@ -32,7 +32,10 @@ const NEARBY: u64 = 3;
 /// A commuter stands for at most so many others.
 pub const UNSEEN_COMMUTERS_MAX: u64 = 3;
 
-/// The c of a commuter's weight 1 + c·u², in hundredths. A workplace must be seen on two days, so c falls with the square of
+/// However often phones are seen, about one commuter in 25 works where the masts of the home reach too, and is not found.
+const COMMUTERS_FOR_A_HIDDEN_ONE: u64 = 25;
+
+/// The c of a commuter's weight 1.04 + c·u², in hundredths. A workplace must be seen on two days, so c falls with the square of
 /// the working days, and faster while hardly one may be missed. Of a single working day, one sighting is enough.
 fn commuter_constant(working_days: u32) -> u64 {
     match working_days {
@@ -115,7 +118,8 @@ impl Headcount {
         let (constant, people_max) = match self {
             Self::Commuters { working_days } => {
                 let added = commuter_constant(working_days) * u64::from(silence.unseen).pow(2)
-                    / u64::from(UNSEEN_UNITS);
+                    / u64::from(UNSEEN_UNITS)
+                    + WEIGHT_UNITS / COMMUTERS_FOR_A_HIDDEN_ONE;
                 return WEIGHT_UNITS + added.min(UNSEEN_COMMUTERS_MAX * WEIGHT_UNITS);
             }
             _ if !counts_days && seen.days_by_trace().map(|(_, days)| days).sum::<u64>() > 1 => {

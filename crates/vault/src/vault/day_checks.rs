@@ -68,6 +68,10 @@ pub enum Doubt {
     Hours(u32),
     /// By the code of a district, a bit for each local hour.
     Places(BTreeMap<String, u32>),
+    /// Its times are so many hours later than usual.
+    Shifted {
+        hours: i8,
+    },
     UnknownCells {
         permille: u64,
     },
@@ -116,6 +120,12 @@ impl fmt::Display for Doubt {
                     named.join(", ")
                 )
             }
+            Self::Shifted { hours } => write!(
+                out,
+                "has its usual course {} h {}, so a clock or time zone may be wrong",
+                hours.abs(),
+                if *hours < 0 { "early" } else { "late" }
+            ),
             Self::UnknownCells { permille } => {
                 write!(
                     out,

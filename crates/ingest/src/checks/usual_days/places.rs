@@ -50,6 +50,8 @@ pub fn shortfalls(day: &Profile, usual: &Profile, level: f64) -> BTreeMap<u16, S
 struct Attendance {
     anywhere: [RoaringBitmap; SPANS],
     by_district: BTreeMap<u16, [RoaringBitmap; SPANS]>,
+    /// How many were in those districts in each hour.
+    by_hour: BTreeMap<u16, [u32; 24]>,
 }
 
 impl Attendance {
@@ -60,6 +62,9 @@ impl Attendance {
         feed.read(day, &mut |seen| {
             let there =
                 seen.district.and_then(|district| attendance.by_district.get_mut(&district));
+            if let Some(district) = seen.district.filter(|_| there.is_some()) {
+                attendance.by_hour.entry(district).or_default()[usize::from(seen.hour)] += 1;
+            }
             for people in there.into_iter().chain([&mut attendance.anywhere]) {
                 people[usize::from(seen.span())].insert(seen.person);
             }
@@ -93,17 +98,29 @@ pub fn silent(
             None => is_like && left < DEAD,
         }
     };
-    let hours = |spans: &[usize]| {
-        spans
-            .iter()
-            .map(|span| ((1_u32 << SPAN_HOURS) - 1) << (span * usize::from(SPAN_HOURS)))
-            .sum()
-    };
     Ok(shortfalls
         .iter()
         .filter(is_silent)
-        .map(|(district, shortfall)| (feed.code_of(*district), hours(&shortfall.spans)))
+        .map(|(district, shortfall)| {
+            (feed.code_of(*district), silent_hours(&days, *district, shortfall))
+        })
         .collect())
+}
+
+/// A bit for each hour of a shortfall's spans, and for those next to them that lack as much: an outage keeps to no span.
+fn silent_hours(days: &[Attendance], district: u16, shortfall: &Shortfall) -> u32 {
+    let of_spans = (0..24)
+        .filter(|hour| shortfall.spans.contains(&usize::from(hour / SPAN_HOURS)))
+        .map(|hour| 1 << hour)
+        .sum();
+    let [today, first, second] = days else { return of_spans };
+    let [today, first, second] =
+        [today, first, second].map(|day| day.by_hour.get(&district).copied().unwrap_or_default());
+    let is_short = |hour: &usize| {
+        falls_short(today[*hour].into(), first[*hour].min(second[*hour]).into(), DROP)
+    };
+    let short: u32 = (0..24).filter(is_short).map(|hour| 1 << hour).sum();
+    (1..SPAN_HOURS).fold(of_spans, |hours, _| hours | (hours << 1 | hours >> 1) & short)
 }
 
 /// The share of a district's regulars who were seen nowhere, beyond that of other people; none if it has too few.

@@ -75,21 +75,23 @@ impl Profile {
         Ok(profile)
     }
 
-    /// The lower median of each count, so that one crowd does not make the next day look empty.
+    /// The lower median of each count, so that one crowd does not make the next day look empty. A place has its least count,
+    /// since a stadium may be full on most Saturdays.
     pub fn usual(days: &[&Self]) -> Self {
         let median = |count: &dyn Fn(&Self) -> f64| {
             let mut counts: Vec<f64> = days.iter().map(|day| count(day)).collect();
             counts.sort_by(f64::total_cmp);
             counts.get(counts.len().saturating_sub(1) / 2).copied().unwrap_or_default()
         };
+        let least = |district, span: usize| {
+            days.iter().map(|day| day.in_place(district)[span]).fold(f64::INFINITY, f64::min)
+        };
         let districts = days.iter().map(|day| day.by_place.len()).max().unwrap_or_default();
         Self {
             people: median(&|day| day.people),
             by_hour: std::array::from_fn(|hour| median(&|day| day.by_hour[hour])),
             by_place: (0..districts)
-                .map(|district| {
-                    std::array::from_fn(|span| median(&|day| day.in_place(district)[span]))
-                })
+                .map(|district| std::array::from_fn(|span| least(district, span)))
                 .collect(),
         }
     }
@@ -101,6 +103,23 @@ impl Profile {
     /// The hours of all its people together.
     pub fn activity(&self) -> f64 {
         self.by_hour.iter().sum()
+    }
+
+    /// By how many hours its clock is ahead, if the usual day fits far better once it is moved by as many.
+    pub fn shift_from(&self, usual: &Self) -> Option<i8> {
+        let distance = |hours: i8| {
+            let mut moved = Self { by_hour: usual.by_hour, ..Self::default() };
+            moved.by_hour.rotate_right(hours.rem_euclid(24).unsigned_abs().into());
+            self.distance_to(&moved)
+        };
+        let best =
+            (-11..=12).min_by(|first, second| distance(*first).total_cmp(&distance(*second)))?;
+        let lacks_people = self
+            .by_hour
+            .iter()
+            .zip(usual.by_hour)
+            .any(|(found, usual)| falls_short(*found, usual, 1.0));
+        (lacks_people && 3.0 * distance(best) < distance(0)).then_some(best)
     }
 
     /// How differently two days spread their activity over the hours, from 0 to 2.

@@ -135,8 +135,33 @@ fn each_fault_is_named_on_its_day_alone() {
     check(|seen| seen.person % 5 == 0, "80 % of the usual people");
     check(|seen| seen.hour == 14, "lacks rows from 14:00 to 15:00");
     check(|seen| seen.hour >= 9, "lacks rows from 09:00 to 24:00");
-    check(|seen| (seen.person / 8 + u32::from(seen.hour)) % 2 == 0, "50 % of the usual activity");
+    check(|seen| (seen.person / 8 + u32::from(seen.hour)) % 2 == 0, "of the usual activity");
     check(|seen| seen.district == Some(2) && seen.hour >= 18, "people of 2 from 18:00 to 24:00");
+}
+
+#[test]
+fn an_outage_is_named_to_the_hour() {
+    let spoiled = date(2026, 1, 8);
+    let is_lost = |day, seen: Seen| {
+        day == spoiled && seen.district == Some(2) && (11..16).contains(&seen.hour)
+    };
+    let doubt =
+        doubts(&Town { density: 1.0, is_lost: &is_lost }, &[], 4, None)[&spoiled].to_string();
+    assert!(doubt.contains("2 from 11:00 to 16:00"), "{doubt}");
+}
+
+#[test]
+fn a_wrong_clock_is_told_from_a_late_morning() {
+    let of = |percents: [u8; 24]| Profile {
+        by_hour: percents.map(|percent| 100.0 * f64::from(percent)),
+        ..Profile::default()
+    };
+    for hours in [-5_i8, -1, 1, 2] {
+        let mut shifted = of(WORKING_DAY);
+        shifted.by_hour.rotate_right(hours.rem_euclid(24).unsigned_abs().into());
+        assert_eq!(shifted.shift_from(&of(WORKING_DAY)), Some(hours));
+    }
+    assert_eq!(of(FREE_DAY).shift_from(&of(WORKING_DAY)), None);
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Holds a batch whose list changes too much at once, until the operator decides.
 //!
-//! Only totals decide this, as they decide whether any load is accepted (privacy model §10). Objections are never
-//! counted as changes, and apply although their batch is held (`attempt.rs`).
+//! Only totals decide this, as they decide whether any load is accepted (privacy model §10). Objections are no
+//! change unless nearly everybody makes one, and apply although their batch is held (`attempt.rs`).
 
 use std::collections::BTreeMap;
 
@@ -24,6 +24,9 @@ const PEOPLE_LEAST: u64 = 50;
 
 /// The name under which a list's share of second and further SIMs is recorded beside its gaps.
 const FURTHER_SIMS: &str = "further SIMs";
+
+/// The same for its share of SIMs without a consent.
+const NO_CONSENT: &str = "no consent";
 
 /// 2 % of the cells: masts are moved one by one.
 const CELLS_PERCENT: u64 = 2;
@@ -123,10 +126,50 @@ impl Load<'_> {
                 self.mass_changes.entry(Class::Customers).or_insert(what);
             }
         }
+        // A column that was reset would count people who never consented. One that was empty before is only mended.
+        let last = if is_first { usual } else { Some(&self.lists.history.gaps_percent) };
+        let share_before =
+            |gap: &str| last.and_then(|gaps| gaps.get(gap)).copied().unwrap_or_default();
+        let (refused_before, refusing) = (
+            share_before(NO_CONSENT).saturating_sub(share_before("empty consent_vas")),
+            rows.kept.saturating_sub(rows.consenting),
+        );
+        if 200 * refusing < rows.kept
+            && refused_before >= PEOPLE_PERCENT
+            && refused_before * rows.kept >= 100 * PEOPLE_LEAST
+        {
+            self.mass_changes
+                .entry(Class::Customers)
+                .or_insert(format!("everybody consents, where {refused_before} % did not"));
+        }
+        gaps.insert(NO_CONSENT.to_owned(), refusing);
         gaps.insert(FURTHER_SIMS.to_owned(), further_sims);
         self.lists.history.gaps_percent =
             gaps.into_iter().map(|(gap, sims)| (gap, percent(sims))).collect();
         Ok(())
+    }
+
+    /// Refuses customer files in which nearly everybody objects. Their column is taken for inverted or reset, and so for no
+    /// objection at all: it would delete every month, beyond repair.
+    pub(super) fn check_objecting(
+        &self,
+        file: &SourceFile,
+        objecting: u64,
+        rows: u64,
+    ) -> Result<()> {
+        let known = [self.period, self.period.before()?]
+            .map(|month| u64::from(self.vault.record(month).customers()));
+        let known = known.into_iter().find(|people| *people > 0).unwrap_or_default();
+        if self.accepted.is_some()
+            || known < PEOPLE_LEAST
+            || 10 * objecting < 9 * known
+            || 4 * rows.saturating_sub(objecting) > known
+        {
+            return Ok(());
+        }
+        Err(Error::input(Code::I27, format!("the list of customers waits for a decision: {objecting} of its {rows} rows object"))
+            .at(file.path.display())
+            .remedy("check whether `opt_out` is inverted, and deliver the right list; if they all object: `quorate ingest --accept-changes REASON SOURCE`, which deletes their rows for good"))
     }
 
     /// Notes a mass change of cells, or warns of a smaller one. Who replaces days with a list has decided.

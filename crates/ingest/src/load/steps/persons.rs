@@ -18,11 +18,11 @@ use crate::people::register::Status;
 use crate::people::roster::{Authority, Changes, Target};
 use crate::people::spill::{PARTITIONS, SpillPartitions};
 use crate::places::postcodes::Postcodes;
-use crate::readers::rows::{flag_of, text_of, value_of};
+use crate::readers::rows::{Chunk, flag_of, text_of, value_of};
 use crate::readers::tally::Tally;
 use crate::record::calendar::ALWAYS;
 use crate::record::calendar::DaySet;
-use crate::record::fields::{events, opt_out, web};
+use crate::record::fields::{customers, events, opt_out, web};
 use crate::record::network_codes::country_of;
 use crate::record::rejection::Reason;
 use crate::record::schema::Class;
@@ -44,6 +44,14 @@ fn too_young(out: &Exclusions, of: u64) -> Option<String> {
         "customers: {young} of {of} are under 18 and were excluded; check that dates of birth are read correctly (`date`), with \
          years such as 1986 or 86"
     ))
+}
+
+/// The rows of a customer file that object.
+fn objections_in(chunk: &Chunk) -> u64 {
+    chunk
+        .numbered()
+        .map(|(row, _)| u64::from(flag_of(chunk.flag(customers::OPT_OUT), row) == Some(true)))
+        .sum()
 }
 
 /// Takes refused rows back from the tallies of their files, each of which comes with the number of rows before it.
@@ -180,10 +188,12 @@ impl<'door> Load<'door> {
         // The newest row about somebody counts.
         let mut files: Vec<&SourceFile> = files.collect();
         files.sort_by_key(|it| it.written());
+        let mut objecting_rows = 0;
         for file in files {
             let (own, mut rows) = ((rows_before, &*file.mapping), 0);
             let tally = self.read("customers", file, |load, chunk, tally| {
                 rows = chunk.first_row + u64::try_from(chunk.rows).unwrap_or_default();
+                objecting_rows += objections_in(chunk);
                 load.earlier_objections.note_customers(chunk, &load.ids, Some(&file.mapping));
                 let taken =
                     load.customer_reader(postcodes).take(chunk, own, tally, &mut by_subscriber);
@@ -193,6 +203,11 @@ impl<'door> Load<'door> {
             rows_before += rows;
         }
         let Some(&(first, ..)) = read.first() else { return Ok(()) };
+        self.check_objecting(
+            first,
+            objecting_rows,
+            read.iter().map(|(.., tally)| tally.read).sum(),
+        )?;
         self.leave_out(objecting)?;
         let sims_max = usize::from(first.mapping.accounts.max_sims);
         let (mut by_account, mut joined) =
@@ -345,8 +360,11 @@ impl<'door> Load<'door> {
     /// Takes the objections of customer files that are not loaded.
     pub(super) fn objections_of_customers(&mut self, postcodes: &Postcodes) -> Result<()> {
         let (mut names, mut book) = (Vec::new(), Book::default());
-        for file in &std::mem::take(&mut self.lists.objections_only) {
+        let (files, mut objecting_rows, mut all_rows) =
+            (std::mem::take(&mut self.lists.objections_only), 0, 0);
+        for file in &files {
             let tally = self.read("objections", file, |load, chunk, tally| {
+                objecting_rows += objections_in(chunk);
                 load.earlier_objections.note_customers(chunk, &load.ids, None);
                 let reader = load.customer_reader(postcodes);
                 let readable =
@@ -355,8 +373,12 @@ impl<'door> Load<'door> {
                 names.extend(rows.flat_map(|row| reader.new_objection(chunk, row, &file.mapping)));
                 Ok(())
             })?;
+            all_rows += tally.read;
             book.add(file, tally);
         }
+        files
+            .first()
+            .map_or(Ok(()), |first| self.check_objecting(first, objecting_rows, all_rows))?;
         // In a file that cannot be read, another column may stand in the place of the objections.
         book.check_shares()?;
         self.leave_out(names)

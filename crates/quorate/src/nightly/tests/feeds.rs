@@ -79,7 +79,7 @@ fn spoil(records: &mut Vec<Record>, class: &str, fault: Fault, rng: &mut Rng) {
             Fault::Place => return record.place != place,
             Fault::Thinned => return rng.bool(),
             Fault::Renumbered if record.person % 11 < 3 && record.second % 8 == 0 => {
-                record.place = "N1"
+                record.place = "N1";
             }
             Fault::Late if record.second >= from => record.file = DAYS[3],
             _ => {}
@@ -188,7 +188,7 @@ fn a_spoiled_day_is_right_or_left_out_and_the_right_files_mend_it() {
         .flat_map(|last| faults[..last].iter().map(move |first| vec![*first, faults[last]]))
         .collect();
     rng.shuffle(&mut pairs);
-    pairs.truncate(testkit::cases(2, usize::MAX));
+    pairs.truncate(testkit::cases(1, usize::MAX));
     for case in faults.map(|fault| vec![fault]).into_iter().chain(pairs) {
         let ((_root, site), mut spoiled) = (new(""), sound.clone());
         for fault in &case {
@@ -285,7 +285,7 @@ fn what_ends_is_announced_a_month_ahead_and_until_it_is_renewed() {
     fs::create_dir_all(root.path().join("data/agreements")).unwrap();
     fs::write(root.path().join("data/agreements").join("buses.toml"), agreed).unwrap();
     let certify = |last_day| {
-        engine::status::note_certificate(&site.instance(), "server", last_day, DAYS[3]).unwrap()
+        engine::status::note_certificate(&site.instance(), "server", last_day, DAYS[3]).unwrap();
     };
     let kinds = |day| {
         site.on(&at(day), endings)

@@ -87,3 +87,30 @@ fn a_release_waits_for_a_day_that_a_corrected_list_cannot_reach() {
     fs::rename(archive, delivered).unwrap();
     site.night("11-05", 0, &["correction done", "release done"]);
 }
+
+#[test]
+fn a_reset_column_of_objections_or_consents_waits_and_deletes_nobody() {
+    for (reset, next_day) in [
+        ("true,false,phone", "10-30"),
+        ("false,true,phone", "10-30"),
+        ("true,false,phone", "11-01"),
+        ("false,true,phone", "11-01"),
+    ] {
+        let (root, site) = new(NO_DAY_IS_MISSED);
+        let sends = |on: &str, day: &str, flags: &str| {
+            site.arrives(on, &[day], 0);
+            let path = root.path().join(format!("incoming/{on}/customers.csv"));
+            fs::write(&path, fs::read_to_string(&path).unwrap().replace("false,true,phone", flags))
+                .unwrap();
+            site::touch(&path, at(on).0);
+            run(&site.instance(), &at(on), Mode::Act).unwrap().status.unwrap().refused
+        };
+        assert!(sends("10-30", "10-29", "false,false,phone").is_empty());
+        assert_eq!(sends("11-02", next_day, reset)[0].code, "I27", "{reset} on {next_day}");
+        assert!(sends("11-02", next_day, "false,false,phone").is_empty());
+        assert_eq!(
+            ["10-29", next_day].map(|day| site.rows(format!("2026-{day}").parse().unwrap())),
+            [120; 2]
+        );
+    }
+}
