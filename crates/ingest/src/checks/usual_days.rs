@@ -32,6 +32,13 @@ const UNPLACED_PERMILLE: u64 = 20;
 /// The hours whose activity hardly depends on when people get up, or go to bed.
 const STEADY_HOURS: Range<usize> = 10..21;
 
+/// An extract of fewer hours says nothing about another kind of day, and only a feed around the clock shows a wrong one.
+const HOURS_OF_A_COURSE: usize = 10;
+const HOURS_OF_A_CLOCK: usize = 18;
+
+/// Before this hour nearly everybody is at home, so a single lost hour changes no stay.
+const MORNING: u32 = 5;
+
 /// No network is silent from this hour on, after a night in which it was not.
 const EVENING: usize = 18;
 
@@ -218,7 +225,13 @@ impl<'feed> Judge<'feed> {
         if permille >= usually_unplaced + UNPLACED_PERMILLE {
             return Ok(Some(Doubt::UnknownCells { permille }));
         }
-        if let Some(hours) = found.shift_from(&usual).filter(|_| limits.is_like) {
+        if !limits.is_like && usual.hours_in_use() < HOURS_OF_A_COURSE {
+            return Ok(None);
+        }
+        if let Some(hours) = found
+            .shift_from(&usual)
+            .filter(|_| limits.is_like && usual.hours_in_use() >= HOURS_OF_A_CLOCK)
+        {
             return Ok(Some(Doubt::Shifted { hours }));
         }
         let (level, clock_hours) = (level(&found, &usual), self.feed.hours(day));
@@ -228,18 +241,10 @@ impl<'feed> Judge<'feed> {
             shortfalls.extract_if(.., |district, _| self.feed.explains_silence(day, *district));
         let listed: Vec<u16> = listed.map(|(district, _)| district).collect();
         let in_service = share_in_service(&usual, &listed);
-        let hours_under = |limits: Limits| -> u32 {
-            let is_short = |hour: &usize| {
-                let share = if STEADY_HOURS.contains(hour) {
-                    limits.steady_hour
-                } else {
-                    limits.other_hour
-                };
-                falls_short(found.by_hour[*hour], level * in_service * usual.by_hour[*hour], share)
-            };
-            (0..24).filter(is_short).map(|hour| 1 << hour & clock_hours).sum()
-        };
-        let (hours, activity) = (hours_under(limits), found.activity() / usual.activity().max(1.0));
+        let (hours, activity) = (
+            lost_hours(&found, &usual, level * in_service, limits) & clock_hours,
+            found.activity() / usual.activity().max(1.0),
+        );
         let people = found.people / usual.people.max(1.0);
         let hours_of_each = if people > 0.0 { (activity / people).min(1.0) } else { 1.0 };
         let lacks_people =
@@ -264,6 +269,23 @@ impl<'feed> Judge<'feed> {
             && (of_whole_day.is_none() || is_whole_elsewhere(&found, &usual, &silent_districts));
         Ok(if is_local { Some(Doubt::Places(silent)) } else { of_whole_day })
     }
+}
+
+/// A bit for each hour that falls short of the usual one at a `level`.
+fn lost_hours(found: &Profile, usual: &Profile, level: f64, limits: Limits) -> u32 {
+    let (mut hours, mut lacking, mut at_other_times) = (0_u32, 0.0, 0.0);
+    for (hour, (found, usual)) in found.by_hour.into_iter().zip(usual.by_hour).enumerate() {
+        let share =
+            if STEADY_HOURS.contains(&hour) { limits.steady_hour } else { limits.other_hour };
+        if falls_short(found, level * usual, share) {
+            hours |= 1 << hour;
+            lacking += level * usual - found;
+        }
+        at_other_times += if found > 10.0 * usual { found } else { 0.0 };
+    }
+    // Lost rows turn up in no other hour. In an extract, they may just be of other times.
+    let has_moved = 2.0 * at_other_times > lacking && usual.hours_in_use() < HOURS_OF_A_CLOCK;
+    if has_moved || hours.is_power_of_two() && hours.ilog2() < MORNING { 0 } else { hours }
 }
 
 /// How busy a day is where it is whole: the upper quartile of its hours over the usual ones, from a half to one.

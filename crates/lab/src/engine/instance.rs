@@ -66,6 +66,13 @@ impl Instance {
             self.write(&format!("../{period}/{name}"), text)?;
         }
         self.write(&format!("../{period}/_SUCCESS"), "")?;
+        // An attacker shapes the days at will, and none of them may be held back.
+        self.edit("quorate.toml", |settings| {
+            settings.insert(
+                "run".to_owned(),
+                toml::toml! { accept_days = ["2000-01-01..2999-12-31"] }.into(),
+            );
+        })?;
         self.run(&["ingest", period, "--period", period], "").map(drop)
     }
 

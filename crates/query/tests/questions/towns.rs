@@ -49,6 +49,12 @@ pub static TOWNS: LazyLock<World> = LazyLock::new(|| {
         }
         world.ingest_from(&files).unwrap();
     }
+    // No two days have the same size either, which a real feed's would.
+    for class in ["events", "web"] {
+        let days = "2026-10-30..2026-11-03".parse().unwrap();
+        vault::decide_days(&world.instance, days, Some(class), vault::day_checks::Decision::Accept)
+            .unwrap();
+    }
     product::write_templates(&world.instance.policy_dir()).unwrap();
     let policy = world.instance.policy_dir().join("policy.toml");
     generous(&policy);

@@ -105,6 +105,11 @@ impl Profile {
         self.by_hour.iter().sum()
     }
 
+    /// How many hours have more than a stray phone.
+    pub fn hours_in_use(&self) -> usize {
+        self.by_hour.iter().filter(|people| 500.0 * **people > self.activity()).count()
+    }
+
     /// By how many hours its clock is ahead, if the usual day fits far better once it is moved by as many.
     pub fn shift_from(&self, usual: &Self) -> Option<i8> {
         let distance = |hours: i8| {

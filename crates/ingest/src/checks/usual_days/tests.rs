@@ -109,7 +109,9 @@ fn doubts(
 
 #[test]
 fn a_sound_year_needs_two_decisions_at_most() {
-    for (density, holidays) in [(1.0, &HOLIDAYS[..]), (1.0, &[]), (0.2, &[])] {
+    for (density, holidays) in
+        [(1.0, &[][..]), (1.0, &HOLIDAYS), (0.2, &[])].into_iter().take(testkit::cases(1, 3))
+    {
         let needless = doubts(
             &Town { density, is_lost: &|_, _| false },
             holidays,

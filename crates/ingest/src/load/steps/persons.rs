@@ -203,11 +203,7 @@ impl<'door> Load<'door> {
             rows_before += rows;
         }
         let Some(&(first, ..)) = read.first() else { return Ok(()) };
-        self.check_objecting(
-            first,
-            objecting_rows,
-            read.iter().map(|(.., tally)| tally.read).sum(),
-        )?;
+        self.check_objecting(first, objecting_rows, rows_before)?;
         self.leave_out(objecting)?;
         let sims_max = usize::from(first.mapping.accounts.max_sims);
         let (mut by_account, mut joined) =

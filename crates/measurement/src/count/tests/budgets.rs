@@ -159,6 +159,6 @@ fn every_published_cell_of_commuters_has_its_headcount() {
                 / table.figures.iter().map(|figure| figure.people).sum::<u64>(),
         );
     }
-    // The seldom seen third weighs 1 + 0.07 × 3.97², which adds 37 % in all.
-    assert!(factors.iter().all(|factor| factor.abs_diff(1_367) < 60), "{factors:?}");
+    // The seldom seen third weighs 1 + 0.07 × 3.97², which adds 37 % in all, and 4 % are hidden near their homes.
+    assert!(factors.iter().all(|factor| factor.abs_diff(1_407) < 60), "{factors:?}");
 }
