@@ -66,13 +66,6 @@ impl Instance {
             self.write(&format!("../{period}/{name}"), text)?;
         }
         self.write(&format!("../{period}/_SUCCESS"), "")?;
-        // An attacker shapes the days at will, and none of them may be held back.
-        self.edit("quorate.toml", |settings| {
-            settings.insert(
-                "run".to_owned(),
-                toml::toml! { accept_days = ["2000-01-01..2999-12-31"] }.into(),
-            );
-        })?;
         self.run(&["ingest", period, "--period", period], "").map(drop)
     }
 
@@ -172,6 +165,11 @@ impl Instance {
         let keys = self.folder.path().join("keys");
         config.insert("keys_dir".to_owned(), keys.to_string_lossy().as_ref().into());
         config.insert("synthetic".to_owned(), true.into());
+        // An attacker shapes the days at will, and none of them may be held back.
+        config.insert(
+            "run".to_owned(),
+            toml::toml! { accept_days = ["2000-01-01..2999-12-31"] }.into(),
+        );
         self.write("quorate.toml", &config.to_string())
     }
 }

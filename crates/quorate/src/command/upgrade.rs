@@ -24,6 +24,9 @@ pub struct Upgrade {
     /// Also take the products, tables and lists of sites that a new folder would have.
     #[arg(long, conflicts_with = "plan")]
     take_new: bool,
+    /// To make room for them, replace product files with fixed prices by the default ones; each stays as NAME.toml.priced.
+    #[arg(long, requires = "take_new")]
+    drop_prices: bool,
 }
 
 /// What an upgrade reports.
@@ -46,6 +49,9 @@ impl Upgrade {
         }
         let upgrade::Upgrade { from, to, steps } = &done;
         let sites = Vec::from_iter(Vault::open(&instance)?.newly_sensitive_sites()?);
+        if self.drop_prices {
+            news::drop_prices(&Instance::open(folder)?)?;
+        }
         let mut news = News::of(&instance)?;
         if self.take_new {
             news.take(&Instance::open(folder)?)?;

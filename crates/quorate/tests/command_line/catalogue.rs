@@ -130,3 +130,15 @@ fn a_command_that_fails_under_another_home_ties_the_folder_to_no_key() {
     world.data(&release);
     world.data(&add_user);
 }
+
+#[test]
+fn a_folder_with_fixed_prices_takes_the_default_products_in_one_command() {
+    let world = World::new();
+    world.json(&["init", "data", "--keys", "keys", "--fixed-prices"]);
+    let priced = std::fs::read(world.path("data/policy/residents.toml")).unwrap();
+    let lacking = || world.data(&["upgrade"])["news"]["products"].as_array().unwrap().len();
+    assert!(lacking() > 10);
+    world.data(&["upgrade", "--take-new", "--drop-prices"]);
+    assert_eq!(lacking(), 0);
+    assert_eq!(std::fs::read(world.path("data/policy/residents.toml.priced")).unwrap(), priced);
+}

@@ -1,7 +1,9 @@
 //! The products, tables and web lists of this program that a folder lacks, and how it takes them.
 
-use error::{Kind, Result};
-use planning::policy::{Lacking, Policy};
+use std::fs;
+
+use error::{Kind, Result, io_error};
+use planning::policy::{Lacking, Policy, name_levels};
 use serde::Serialize;
 use vault::Vault;
 use vault::instance::Instance;
@@ -12,6 +14,8 @@ pub struct News {
     products: Vec<Lacking>,
     /// The lists of sites and hosts, with their rule for visits.
     web_lists: bool,
+    /// Whether products with fixed prices may leave no budget for others.
+    has_fixed_prices: bool,
     taken: bool,
     /// What could not be taken, and why.
     refused: Vec<String>,
@@ -20,12 +24,15 @@ pub struct News {
 impl News {
     pub fn of(instance: &Instance) -> Result<Self> {
         // A policy that cannot be read stops no upgrade; every other command reports it.
-        let products = Policy::read(instance)
+        let policy = Policy::read(instance);
+        let products = policy
+            .as_ref()
             .map(|policy| policy.lacking(&instance.policy_dir()))
             .unwrap_or_default();
         Ok(Self {
             products,
             web_lists: Vault::open(instance)?.has_older_web_lists(),
+            has_fixed_prices: policy.is_ok_and(|policy| !policy.allocates()),
             taken: false,
             refused: Vec::new(),
         })
@@ -34,11 +41,12 @@ impl News {
     /// Takes each by itself, so one that does not fit keeps no other out.
     pub fn take(&mut self, instance: &Instance) -> Result<()> {
         let (folder, mut policy) = (instance.policy_dir(), Policy::read(instance)?);
-        for Lacking { product, .. } in &self.products {
+        for lacking @ Lacking { product, .. } in std::mem::take(&mut self.products) {
             match policy.completed(&folder, product) {
                 Ok(draft) => {
                     draft.write(&folder)?;
                     policy = draft.policy;
+                    self.products.push(lacking);
                 }
                 Err(cause) if cause.kind() == Kind::Fault => return Err(cause),
                 Err(cause) => self.refused.push(format!("{product}: {}", cause.what())),
@@ -67,10 +75,10 @@ impl News {
                 "the newest lists of sites and hosts, with their rule for visits".to_owned()
             }),
         );
+        lines.extend(self.refused.iter().map(|refusal| format!("not taken: {refusal}")));
         if lines.is_empty() {
             return String::new();
         }
-        lines.extend(self.refused.iter().map(|refusal| format!("but not {refusal}")));
         let (opening, closing) = if self.taken {
             (
                 "for its next month, the folder took",
@@ -82,6 +90,38 @@ impl News {
                 "to take them within the same budget: quorate upgrade --take-new",
             )
         };
-        format!("\n{opening}\n  {}\n{closing}", lines.join("\n  "))
+        let of_prices = if self.has_fixed_prices && !(self.taken && self.refused.is_empty()) {
+            "\nif its fixed prices leave no budget for them: quorate upgrade --take-new --drop-prices"
+        } else {
+            ""
+        };
+        format!("\n{opening}\n  {}\n{closing}{of_prices}", lines.join("\n  "))
     }
+}
+
+/// Gives each product with fixed prices the default file, whose prices are allocated. Its own stays as `NAME.toml.priced`.
+pub fn drop_prices(instance: &Instance) -> Result<()> {
+    let priced = Policy::read(instance)?
+        .products
+        .into_iter()
+        .filter(|listed| !listed.is_allocated() && listed.product.view.earlier_months() == 0);
+    let mut replaced = Vec::new();
+    for listed in priced {
+        let path = instance.policy_dir().join(format!("{}.toml", listed.product.name));
+        let [kept, draft] = ["priced", "new"].map(|ending| path.with_added_extension(ending));
+        if path.is_file() {
+            let written = fs::copy(&path, &kept)
+                .and_then(|_| fs::write(&draft, listed.product.catalogue))
+                .and_then(|()| fs::rename(&draft, &path));
+            written.map_err(|cause| io_error("write", &path, &cause))?;
+            replaced.push((kept, path));
+        }
+    }
+    let Err(refusal) = Policy::read(instance) else {
+        return name_levels(&instance.policy_dir(), Vault::open(instance)?.geography()?.levels());
+    };
+    for (kept, path) in replaced {
+        fs::rename(kept, &path).map_err(|cause| io_error("write", &path, &cause))?;
+    }
+    Err(refusal)
 }
