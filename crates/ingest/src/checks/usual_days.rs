@@ -228,6 +228,10 @@ impl<'feed> Judge<'feed> {
         if !limits.is_like && usual.hours_in_use() < HOURS_OF_A_COURSE {
             return Ok(None);
         }
+        let other = self.profile(&[*usual_days.get(1).unwrap_or(&day)])?;
+        if self.profile(&usual_days[..1])?.is_erratic_beside(&other) {
+            return Ok(gross_fault(&found, &usual));
+        }
         if let Some(hours) = found
             .shift_from(&usual)
             .filter(|_| limits.is_like && usual.hours_in_use() >= HOURS_OF_A_CLOCK)
@@ -320,6 +324,17 @@ fn is_whole_elsewhere(found: &Profile, usual: &Profile, districts: &[u16]) -> bo
     let mut spans = elsewhere(found, districts).into_iter().zip(elsewhere(usual, districts));
     share_in_service(usual, districts) > 0.25
         && !spans.any(|(found, usual)| falls_short(found, usual, LIKE.people))
+}
+
+/// What shows even in a feed whose whole days differ widely: a third of its people, or four silent hours by day.
+fn gross_fault(found: &Profile, usual: &Profile) -> Option<Doubt> {
+    if falls_short(found.people, usual.people, 1.0 / 3.0) {
+        return Some(Doubt::FewPeople { percent: percent(found.people / usual.people) });
+    }
+    let silent =
+        STEADY_HOURS.filter(|hour| falls_short(found.by_hour[*hour], usual.by_hour[*hour], 0.01));
+    let hours: u32 = silent.map(|hour| 1 << hour).sum();
+    (hours.count_ones() >= 4).then_some(Doubt::Hours(hours))
 }
 
 /// What shows without another day: rows from midnight on that stop for good before the evening.

@@ -110,6 +110,26 @@ impl Profile {
         self.by_hour.iter().filter(|people| 500.0 * **people > self.activity()).count()
     }
 
+    /// Whether two days go up and down against each other from hour to hour, by far more than chance. They do where many
+    /// phones act as one, as in a small panel that was multiplied. An outage has only two edges, which leave the median alone.
+    pub fn is_erratic_beside(&self, other: &Self) -> bool {
+        // Half of all jumps are over 7 %, and over twice what chance gives in the median.
+        const JUMP: f64 = 0.07;
+        const DEVIATIONS: f64 = 2.0 * 0.675;
+        let hours: Vec<[f64; 2]> = self
+            .by_hour
+            .into_iter()
+            .zip(other.by_hour)
+            .map(<[f64; 2]>::from)
+            .filter(|people| people[0].min(people[1]) >= QUORUM.into())
+            .collect();
+        let jumps = hours.array_windows().filter(|[hour, next]| {
+            let chance = hour.iter().chain(next).map(|people| people.recip()).sum::<f64>().sqrt();
+            (hour[0] / hour[1] * next[1] / next[0]).ln().abs() > JUMP.max(DEVIATIONS * chance)
+        });
+        hours.len() > 6 && 2 * jumps.count() >= hours.len()
+    }
+
     /// By how many hours its clock is ahead, if the usual day fits far better once it is moved by as many.
     pub fn shift_from(&self, usual: &Self) -> Option<i8> {
         let distance = |hours: i8| {

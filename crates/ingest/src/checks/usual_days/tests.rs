@@ -91,7 +91,7 @@ impl Feed for Town<'_> {
 
 /// The doubts of so many nights from Monday, 5 January, each of which gets this decision in the morning.
 fn doubts(
-    town: &Town<'_>,
+    town: &dyn Feed,
     holidays: &[Date],
     nights: usize,
     decision: Option<Decision>,
@@ -188,4 +188,44 @@ fn fewer_people_than_a_quorum_cause_no_doubt_even_if_they_are_all_there_is() {
             people < QUORUM
         );
     }
+}
+
+/// The first forty people of a town, each a hundred times.
+struct Panel<'test>(Town<'test>);
+
+impl Feed for Panel<'_> {
+    fn read(&self, day: Date, each: &mut dyn FnMut(Seen)) -> Result<()> {
+        let mut rows = Vec::new();
+        self.0.read(day, &mut |seen| rows.extend((seen.person < 40).then_some(seen)))?;
+        for copy in 0..100 {
+            rows.iter()
+                .map(|seen| Seen { person: 40 * copy + seen.person, ..*seen })
+                .for_each(&mut *each);
+        }
+        Ok(())
+    }
+
+    fn scale(&self, day: Date) -> f64 {
+        self.0.scale(day)
+    }
+
+    fn hours(&self, day: Date) -> u32 {
+        self.0.hours(day)
+    }
+
+    fn explains_silence(&self, day: Date, district: u16) -> bool {
+        self.0.explains_silence(day, district)
+    }
+
+    fn code_of(&self, district: u16) -> String {
+        self.0.code_of(district)
+    }
+}
+
+#[test]
+fn a_feed_whose_whole_days_differ_widely_is_doubted_only_for_a_gross_fault() {
+    let spoiled = date(2026, 1, 22);
+    let town = Town { density: 0.7, is_lost: &|day, seen| day == spoiled && seen.hour >= 12 };
+    let found = doubts(&Panel(town), &[], 28, None);
+    assert!(found.keys().eq([&spoiled]), "{found:?}");
 }
