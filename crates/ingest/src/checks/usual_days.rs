@@ -245,10 +245,13 @@ impl<'feed> Judge<'feed> {
             shortfalls.extract_if(.., |district, _| self.feed.explains_silence(day, *district));
         let listed: Vec<u16> = listed.map(|(district, _)| district).collect();
         let in_service = share_in_service(&usual, &listed);
-        let (hours, activity) = (
-            lost_hours(&found, &usual, level * in_service, limits) & clock_hours,
-            found.activity() / usual.activity().max(1.0),
-        );
+        let lost = lost_hours(&found, &usual, level * in_service, limits);
+        if lost.is_none() {
+            // Places are compared span by span, which says nothing about rows of other times.
+            shortfalls.clear();
+        }
+        let hours = lost.unwrap_or(0) & clock_hours;
+        let activity = found.activity() / usual.activity().max(1.0);
         let people = found.people / usual.people.max(1.0);
         let hours_of_each = if people > 0.0 { (activity / people).min(1.0) } else { 1.0 };
         let lacks_people =
@@ -275,8 +278,8 @@ impl<'feed> Judge<'feed> {
     }
 }
 
-/// A bit for each hour that falls short of the usual one at a `level`.
-fn lost_hours(found: &Profile, usual: &Profile, level: f64, limits: Limits) -> u32 {
+/// A bit for each hour that falls short of the usual one at a `level`. None for an extract of other times.
+fn lost_hours(found: &Profile, usual: &Profile, level: f64, limits: Limits) -> Option<u32> {
     let (mut hours, mut lacking, mut at_other_times) = (0_u32, 0.0, 0.0);
     for (hour, (found, usual)) in found.by_hour.into_iter().zip(usual.by_hour).enumerate() {
         let share =
@@ -289,7 +292,8 @@ fn lost_hours(found: &Profile, usual: &Profile, level: f64, limits: Limits) -> u
     }
     // Lost rows turn up in no other hour. In an extract, they may just be of other times.
     let has_moved = 2.0 * at_other_times > lacking && usual.hours_in_use() < HOURS_OF_A_CLOCK;
-    if has_moved || hours.is_power_of_two() && hours.ilog2() < MORNING { 0 } else { hours }
+    let is_one_night_hour = hours.is_power_of_two() && hours.ilog2() < MORNING;
+    (hours == 0 || !has_moved).then_some(if is_one_night_hour { 0 } else { hours })
 }
 
 /// How busy a day is where it is whole: the upper quartile of its hours over the usual ones, from a half to one.
