@@ -19,6 +19,7 @@ mod spells;
 mod tests;
 mod timeline;
 mod traces;
+mod trip_rate;
 mod visits;
 mod ways;
 mod zones;

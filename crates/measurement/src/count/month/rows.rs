@@ -7,13 +7,13 @@ use publication::dimension::{Dimension as D, Role};
 use reference::Point;
 
 use super::anchors::Anchors;
+use super::trip_rate::trips_a_day;
 use super::{Day, Ground, Piece, Spot};
 use crate::count::derived_row::{
     DerivedRow, HOME_WORK, NO_HOUR, NO_SECTOR, PASSER, RESIDENT, VISITOR, WORKER,
 };
 use crate::count::layout::{TRACE_OF_STAY, TRACE_OF_TRIP, part};
 use crate::count::silence::Silence;
-use crate::count::weighting::prior_weight_of_trip;
 use vault::stay::{STEP_MINUTES, SegmentKind};
 
 /// 30 minutes: two stays in one district with no longer a gap are one visit.
@@ -32,9 +32,6 @@ const WORK: u8 = 1;
 /// The ring of somebody without a known home, which is on no list.
 const NO_RING: u8 = u8::MAX;
 const _: () = assert!(!RINGS.edges().len().is_power_of_two(), "its bits need a spare value");
-
-/// Some trips are too short for masts to show. On real diaries, this factor puts most people into their true band.
-const WITH_SHORT_TRIPS: f64 = 1.04;
 
 /// 128: the most places of one person that are paired, so that a person's rows fit in memory.
 const PAIRED_MAX: usize = 128;
@@ -286,8 +283,7 @@ impl Life<'_> {
             f64::from(pieces.fold(0_u32, |all, it| all | 1 << it.day.number).count_ones())
         };
         let away = days(&mut self.all_stays().filter(|it| !self.anchors.is_home(it, self.ground)));
-        let trips = trips.iter().map(|trip| prior_weight_of_trip(*trip, silence)).sum::<f64>()
-            / days(&mut self.pieces.iter());
+        let trips = trips_a_day(trips, days(&mut self.pieces.iter()), silence);
         let weighted =
             |it: &Piece| Some((self.ground.network.point(it.mast)?, f64::from(it.steps())));
         let radius = Point::gyration_m(self.all_stays().filter_map(weighted));
@@ -295,7 +291,7 @@ impl Life<'_> {
             .at(Role::NightHome, self.anchors.home.map_or(NO_SECTOR, |it| it.sector.short))
             .at(Role::Workplace, self.anchors.commutes_to().map_or(NO_SECTOR, |it| it.sector.short))
             .banded(D::DaysAway, away)
-            .banded(D::TripsADay, (WITH_SHORT_TRIPS * trips).round())
+            .banded(D::TripsADay, trips.round())
             .banded(D::Radius, radius);
         Some(row.with(D::HomeAgreement, self.anchors.agreement(self.ground)))
     }
