@@ -183,9 +183,6 @@ impl Judge<'_> {
                 of_places.clone().during(When::Days(week.to_vec())).against(Against::Before);
             let by_day = self.estimator.estimate(&request.clone().by(Dimension::Day))?;
             for (place, estimates) in by_day.iter().flat_map(Self::by_subject) {
-                let compared = estimates.iter().filter(|estimate| change_of(estimate).is_some());
-                let compared: Vec<Date> =
-                    compared.filter_map(|estimate| estimate.labels[1].parse().ok()).collect();
                 let true_ratio = |judge: &Self, days: &[Date]| {
                     let earlier: Vec<Date> =
                         days.iter().map(|day| day.saturating_sub(1.week())).collect();
@@ -201,7 +198,7 @@ impl Judge<'_> {
                 if let Some(change) =
                     of_week.as_ref().and_then(|answer| change_of(answer.estimates.first()?))
                 {
-                    let true_ratio = true_ratio(self, &compared);
+                    let true_ratio = true_ratio(self, week);
                     self.note_change(
                         ["change between weeks, called", "change between weeks, not called"],
                         change,

@@ -17,9 +17,9 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use error::Result;
-use publication::Density;
 
 pub use self::catchment::{Catchment, PoolMembers};
+use self::compare::CommonBasis;
 pub use self::count::hides_only_small_cells;
 use self::crowds_next_door::Turnouts;
 pub use self::lookup::Layout;
@@ -46,7 +46,7 @@ pub struct Estimator<'published> {
     turnouts: RefCell<BTreeMap<(String, &'static str), Turnouts>>,
     district_map: OnceCell<DistrictMap>,
     /// While releases are compared, the one basis on which all their cells are read.
-    pub(crate) compared_with: Cell<Option<Density>>,
+    compared_with: Cell<Option<CommonBasis>>,
 }
 
 impl<'published> Estimator<'published> {

@@ -105,6 +105,8 @@ struct Adjustment {
     weekend: f64,
     authority: f64,
     footfall: f64,
+    #[serde(default)]
+    short_trips: f64,
 }
 
 /// The table `chosen`.
@@ -113,6 +115,7 @@ struct Adjustment {
 pub(crate) struct Chosen {
     pub group: f64,
     pub kind_of_place: f64,
+    pub kind_of_town: f64,
     pub drift: f64,
     pub size_of_change: f64,
     pub picked_change: f64,
@@ -232,12 +235,15 @@ impl Model {
     /// What a count is multiplied by, for the people whom no event shows.
     #[must_use]
     pub fn factor(&self, traits: &Traits) -> f64 {
+        if traits.has_short_trips {
+            return 1.0 + self.adjustment.short_trips;
+        }
         // At night people are at home, where the address finds them.
         let Some(of_kind) = self.correction.get(&traits.kind).filter(|_| !traits.is_at_night)
         else {
             return 1.0;
         };
-        let Adjustment { time, band, daytime, weekend, authority, footfall } = self.adjustment;
+        let Adjustment { time, band, daytime, weekend, authority, footfall, .. } = self.adjustment;
         let when = |applies: bool, adjustment: f64| if applies { adjustment } else { 0.0 };
         let of_cell = if traits.is_timed { time } else { when(traits.is_banded, band) }
             + when(traits.is_in_daytime, daytime)
@@ -299,7 +305,8 @@ impl Model {
             || traits.is_in_district
                 && matches!(traits.kind, Kind::DailyVisitors | Kind::DifferentVisitors);
         let variances = [
-            of_kind * (1.0 - lasting_share - cell_share - passing_share).max(0.0),
+            of_kind * (1.0 - lasting_share - cell_share - passing_share).max(0.0)
+                + variance(traits.has_short_trips, self.chosen.kind_of_town / Z95),
             of_kind * (lasting_share + variance(traits.cuts_through_town, district))
                 + variance(traits.is_in_small_place, small_place)
                 + variance(is_of_visitors, self.chosen.kind_of_place / Z95),
@@ -340,6 +347,8 @@ impl Model {
         match traits.kind {
             // Their weights added just that share.
             Kind::Trips | Kind::Kilometres => quantity.times(reweighted),
+            // The constants of a headcount are the same in every month.
+            _ if origin.release.properties().rows_are_people() && !traits.is_banded => quantity,
             // Their weights moved with it, by an amount that is not published.
             Kind::Stays | Kind::DailyVisitors | Kind::DifferentVisitors | Kind::Commuters => {
                 quantity.with_factor_error(
@@ -420,6 +429,10 @@ fn with_error_of_weights(quantity: Quantity, origin: &Origin<'_>, cell: &Cell) -
     let customers = cell.people.map_or(f64::INFINITY, |adults| adults.value / weight);
     let sampling = Z95 * ((1.0 - 1.0 / weight).max(0.0) / customers).sqrt();
     quantity
+        .with_factor_error(
+            origin.source(Source::noise().of(&origin.release.period), cell, is_place),
+            cell.weight_noise,
+        )
         .with_factor_error(
             origin.source(Source::named("weight"), cell, is_place),
             cell.weight_error,

@@ -104,6 +104,8 @@ pub struct Cell {
     pub weight: Option<f64>,
     /// The share by which that weight may be off.
     pub weight_error: f64,
+    /// The same for the noise of that weight, where it was taken out of the interval.
+    pub(crate) weight_noise: f64,
     /// Whether nothing was loaded of it, or it has no weight.
     pub is_missing: bool,
     /// Whether its people only just passed the threshold.

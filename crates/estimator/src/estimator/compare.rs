@@ -1,8 +1,9 @@
 //! How an estimate differs from that of another period or place, or why that cannot be said.
 //!
 //! What the method misses on both sides cancels, since both have its source. Two releases are first read on one basis
-//! (`Model::on_basis`). Then `calendar` puts both on the same days of the week, and `spill` allows for a crowd next door.
+//! (`basis`, `Model::on_basis`). Then `calendar` puts both on the same days of the week, and `spill` allows for a crowd next door.
 
+mod basis;
 mod calendar;
 mod spill;
 
@@ -10,9 +11,10 @@ use std::collections::HashMap;
 
 use error::Result;
 use jiff::ToSpan;
+use publication::Period;
 use publication::dimension::Dimension;
-use publication::{Inference, Period};
 
+pub(super) use self::basis::CommonBasis;
 use super::Estimator;
 use crate::estimate::{Answer, Break, Change, Comparison, Estimate, Figure};
 use crate::measure::Unit;
@@ -25,6 +27,16 @@ struct Pair {
     before: Quantity,
     now: Quantity,
     days: Option<usize>,
+    /// Whether all dates that have a partner are published.
+    is_whole: bool,
+}
+
+impl Pair {
+    /// The upper end of its quotient over the lower one.
+    fn width(&self) -> f64 {
+        let [low, high] = self.now.over(&self.before).range();
+        high / low
+    }
 }
 
 /// Those of each estimate, by its labels.
@@ -166,8 +178,7 @@ impl<'published> Estimator<'published> {
             .chain(&before.releases)
             .all(|release| release.product != first.product || release.id == first.id)
             && before.releases[0].id == first.id;
-        let basis =
-            first.inference.as_ref().and_then(Inference::density).filter(|_| !is_one_release);
+        let basis = self.common_basis(first, before.releases[0]).filter(|_| !is_one_release);
         self.compared_with.set(basis);
         let pairs = self.pairs_on_one_basis(now, other);
         self.compared_with.set(None);
@@ -222,6 +233,7 @@ fn paired(
             before: whole(earlier.get(&estimate.labels)?)?,
             now: whole(estimate)?,
             days: None,
+            is_whole: true,
         };
         Some((estimate.labels.clone(), pair))
     };

@@ -129,17 +129,19 @@ impl<'published> Estimator<'published> {
             .collect();
         let selection: Vec<_> =
             filters.iter().zip(&labels).map(|(filter, labels)| (filter.key, &labels[..])).collect();
-        // A headcount's weights depend on how many working days its release had, and the people who were seen do not.
         let compared_with = self.compared_with.get();
-        let is_headcount =
-            layout.release.properties().rows_are_people() && layout.reading.column == "rows";
-        let column =
-            if is_headcount && compared_with.is_some() { "people" } else { layout.reading.column };
+        let is_weighed_otherwise = layout.release.properties().rows_are_people()
+            && layout.reading.column == "rows"
+            && compared_with.is_some_and(|basis| !basis.weighs_headcounts_alike);
+        let column = if is_weighed_otherwise { "people" } else { layout.reading.column };
         let mut cells = layout.table.cells(column, &selection)?;
         // `any` is the whole of which the other rows are parts.
         cells.retain(|cell| cell.labels.iter().all(|label| label != ANY));
+        if compared_with.is_some() {
+            self.separate_noise_of_weights(layout, &selection, &mut cells)?;
+        }
         let origin = Origin {
-            compared_with,
+            compared_with: compared_with.map(|basis| basis.density),
             ..Origin::new(layout.release, layout.table.name(), layout.keys(), column)
         };
         let days = layout

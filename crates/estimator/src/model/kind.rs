@@ -72,6 +72,7 @@ pub struct Traits {
     pub(super) is_present_by_day: bool,
     pub(super) is_of_pair: bool,
     pub(super) is_of_group: bool,
+    pub(super) has_short_trips: bool,
 }
 
 /// The keys that divide time, length or purpose.
@@ -99,6 +100,9 @@ const DAYTIME: Range<u8> = 10..20;
 
 /// Figures of earlier versions of the method err in other ways, and keep their released ranges.
 const FIRST_FITTED_METHOD: u32 = 3;
+
+/// A workplace must be seen on two days, so in less than a week far more are missed than was fitted.
+const DAYS_TO_FIND_WORKPLACES: usize = 7;
 
 const WORKING_DAYS: &str = "working days";
 
@@ -211,6 +215,17 @@ impl Traits {
                 && inference.view != View::Routine
                 && labels.is_one_place_twice().is_some(),
             is_of_group: is_of_movement && origin.keys.iter().copied().any(is_group),
+            has_short_trips: kind == Kind::Trips
+                && labels.of(Dimension::DistanceBand).is_none()
+                && labels.is_one_place_twice() != Some(false)
+                && release.question.as_ref().is_none_or(|question| {
+                    // A condition may leave the short ones out.
+                    question.selection.is_empty()
+                        && question.filters.iter().all(|filter| {
+                            filter.dimension != Dimension::DistanceBand
+                                && !is_place(filter.dimension)
+                        })
+                }),
         })
     }
 }
@@ -238,7 +253,10 @@ impl Kind {
                     Some(Self::Present)
                 }
                 View::Present => Some(Self::Anchors),
-                View::Routine => is_of_work.then_some(Self::Anchors),
+                View::Routine => {
+                    let days = origin.release.days().map_or(0, |days| days.loaded);
+                    (is_of_work && days >= DAYS_TO_FIND_WORKPLACES).then_some(Self::Anchors)
+                }
                 View::Trip if labels.of(Dimension::Purpose) == Some("home_work") => {
                     Some(Self::Anchors)
                 }

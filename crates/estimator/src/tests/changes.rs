@@ -205,21 +205,45 @@ fn another_calibration_is_no_change_but_quieter_phones_are_allowed_for() {
     };
     for measure in [&VISITS, &VISITORS, &crate::measure::PEOPLE] {
         assert!(percent(measure, 6.0, 0.51).abs() < 0.1, "{}", measure.name);
-        assert!(
-            percent(measure, 4.0, 0.5) > 5.0,
-            "as many were seen by fewer events: {}",
-            measure.name
-        );
     }
+    assert!(percent(&crate::measure::PEOPLE, 4.0, 0.5) > 5.0, "as many were seen by fewer events");
+    assert!(
+        percent(&VISITORS, 4.0, 0.5).abs() < 0.1,
+        "each phone's weight allows for that already"
+    );
 }
 
 #[test]
-fn a_hidden_day_is_no_fall() {
-    let operator = Operator::of([Release::footfall("2026-10", "1-21", |_, day| {
-        if day.day() == 18 { 0.0 } else { habit(day) }
-    })]);
-    let week = change(&operator, Request::new(&VISITS).during(days("2026-10-12", 7)), "LU1");
+fn a_withheld_day_is_no_fall() {
+    let mut release =
+        Release::footfall(
+            "2026-10",
+            "1-21",
+            |_, day| {
+                if day.day() == 18 { 0.0 } else { habit(day) }
+            },
+        );
+    release.manifest.cells_withdrawn = 1;
+    let request = Request::new(&VISITS).during(days("2026-10-12", 7));
+    let week = change(&Operator::of([release]), request, "LU1");
     assert!(week.days == Some(6) && week.percent.value.abs() < 0.1, "{week:?}");
+}
+
+#[test]
+fn a_crowd_counts_although_its_day_of_the_week_is_usually_too_small() {
+    let visitors = |_: &str, day: Date| match day.weekday() {
+        _ if day == jiff::civil::date(2026, 10, 14) => 3_050.0,
+        jiff::civil::Weekday::Wednesday => 250.0,
+        _ => 425.0,
+    };
+    let operator = Operator::of(
+        ["2026-09", "2026-10"].map(|month| Release::footfall(month, "1-21", visitors)),
+    );
+    let week = Request::new(&VISITS).during(days("2026-10-12", 7));
+    for (request, truth) in [(week, 100.0), (Request::new(&VISITS), 33.3)] {
+        let percent = change(&operator, request, "LU1").percent;
+        assert!((percent.value / truth - 1.0).abs() < 0.1, "{percent:?} for {truth}");
+    }
 }
 
 #[test]

@@ -4,10 +4,13 @@
 //! Example: October has two Mondays of 1,100 and a Sunday of 550, and September one Monday of 1,000 and two Sundays of
 //! 500. On October's calendar September has 2 × 1,000 + 500, so the rise is 10 %. The plain means would give 37 %.
 //!
+//! A date that is too small counts with its range, since its partner may have a crowd. Where a month lacks dates, or its
+//! own table is the sharper one, that table is compared.
+//!
 //! Without dates, sums are taken for each day, and what the calendars differ by becomes a source of error. Parts of
 //! months whose calendars differ much are not compared.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::BTreeMap;
 
 use error::Result;
 use jiff::civil::{Date, Weekday};
@@ -16,7 +19,7 @@ use publication::dimension::Dimension;
 
 use super::{Break, Pair, Pairs, paired};
 use crate::calendar::measured_days;
-use crate::estimate::Answer;
+use crate::estimate::{Answer, Estimate, State, bound_small_parts};
 use crate::estimator::Estimator;
 use crate::float;
 use crate::measure::{Formula, OverDays, Unit};
@@ -29,8 +32,8 @@ const FREE_SHARE_APART_MAX: f64 = 0.1;
 /// A month's change rests on its dates only if they cover at least so many days of the week.
 const WEEKDAYS_MIN: usize = 3;
 
-/// The published dates of one estimate, by their day of the week; 0 stands for a holiday from Monday to Friday.
-type Week<'answer> = BTreeMap<i8, Vec<&'answer Quantity>>;
+/// The dates of one estimate, by their day of the week; 0 stands for a holiday from Monday to Friday.
+type Week = BTreeMap<i8, Vec<Estimate>>;
 
 impl Estimator<'_> {
     /// Whether the calendars of two months are near enough for the plain figures of a request to stand side by side.
@@ -87,8 +90,8 @@ impl Estimator<'_> {
                 [now, other].map(|request| self.count(&request.clone().by(Dimension::Day), None));
             if let Some((dated_now, dated_before)) = dated_now?.zip(dated_before?) {
                 by_weekday = self.by_weekday(
-                    &dated_now,
-                    &dated_before,
+                    dated_now,
+                    dated_before,
                     over_days,
                     if has_named_days { 1 } else { WEEKDAYS_MIN },
                 );
@@ -149,6 +152,11 @@ impl Estimator<'_> {
                 .times(more_days.powf(power))
                 .with_factor_error(Source::named("calendar"), of_calendar);
         }
+        by_weekday.retain(|labels, of_dates| {
+            plain
+                .get(labels)
+                .is_none_or(|of_month| of_dates.is_whole && of_dates.width() <= of_month.width())
+        });
         plain.extend(by_weekday);
         Ok(Ok(plain))
     }
@@ -156,59 +164,62 @@ impl Estimator<'_> {
     /// From two answers whose last breakdown is the date.
     fn by_weekday(
         &self,
-        now: &Answer<'_>,
-        before: &Answer<'_>,
+        now: Answer<'_>,
+        before: Answer<'_>,
         over_days: OverDays,
         weekdays_min: usize,
     ) -> Pairs {
         let (weeks_now, weeks_before) = (self.weeks(now), self.weeks(before));
-        let pair = |(labels, week): (&&[String], &Week<'_>)| {
-            let earlier = weeks_before.get(labels)?;
-            let common: Vec<_> = week
-                .iter()
-                .filter_map(|(weekday, days)| Some((days, earlier.get(weekday)?)))
-                .collect();
-            let days: usize = common.iter().map(|(days, _)| days.len()).sum();
-            let restated: Vec<Quantity> = common
-                .iter()
-                .map(|(days, earlier)| {
-                    Quantity::sum(earlier.iter().copied())
-                        .times(float(days.len()) / float(earlier.len()))
-                })
-                .collect();
+        let pair = |(labels, week): (&Vec<String>, &Week)| {
+            let earlier_week = weeks_before.get(labels)?;
+            let (mut dates_now, mut restated, mut is_whole) = (Vec::new(), Vec::new(), true);
+            for (weekday, dates) in week {
+                let Some(earlier) = earlier_week.get(weekday) else { continue };
+                let published = dates.iter().chain(earlier).filter_map(Estimate::published).count();
+                is_whole &= published == dates.len() + earlier.len();
+                let [dates, earlier] = [dates, earlier].map(|dates| {
+                    dates.iter().filter_map(|date| date.quantity.as_ref()).collect::<Vec<_>>()
+                });
+                if published > 0 && !dates.is_empty() && !earlier.is_empty() {
+                    let times = float(dates.len()) / float(earlier.len());
+                    restated.push(Quantity::sum(earlier).times(times));
+                    dates_now.extend(dates);
+                }
+            }
+            let days = dates_now.len();
             let scale = if over_days == OverDays::Mean { 1.0 / float(days.max(1)) } else { 1.0 };
             let pair = Pair {
                 before: Quantity::sum(&restated).times(scale),
-                now: Quantity::sum(common.iter().flat_map(|(days, _)| days.iter().copied()))
-                    .times(scale),
+                now: Quantity::sum(dates_now).times(scale),
                 days: Some(days),
+                is_whole,
             };
-            (common.len() >= weekdays_min).then(|| (labels.to_vec(), pair))
+            (restated.len() >= weekdays_min).then(|| (labels.clone(), pair))
         };
         weeks_now.iter().filter_map(pair).collect()
     }
 
-    fn weeks<'answer>(
-        &self,
-        dated: &'answer Answer<'_>,
-    ) -> HashMap<&'answer [String], Week<'answer>> {
-        let mut weeks: HashMap<&[String], Week<'_>> = HashMap::new();
-        for estimate in dated.estimates.iter().filter(|estimate| !estimate.lacks_parts) {
-            let Some(((day, labels), quantity)) =
-                estimate.labels.split_last().zip(estimate.published())
-            else {
-                continue;
-            };
-            let Ok(day) = day.parse::<Date>() else { continue };
-            let is_weekend = matches!(day.weekday(), Weekday::Saturday | Weekday::Sunday);
-            let weekday = if !is_weekend && self.published.is_free_day(day) {
-                0
-            } else {
-                day.weekday().to_monday_one_offset()
-            };
-            weeks.entry(labels).or_default().entry(weekday).or_default().push(quantity);
+    fn weeks(&self, dated: Answer<'_>) -> BTreeMap<Vec<String>, Week> {
+        let mut subjects = BTreeMap::<Vec<String>, Vec<Estimate>>::new();
+        for mut date in dated.estimates.into_iter().filter(|date| date.state != State::NotMeasured)
+        {
+            date.quantity.take_if(|_| date.lacks_parts);
+            let labels = date.labels.drain(..date.labels.len() - 1).collect();
+            subjects.entry(labels).or_default().push(date);
         }
-        weeks
+        let week = |mut dates: Vec<Estimate>| {
+            bound_small_parts(&mut dates);
+            let mut week = Week::new();
+            for date in dates {
+                let Ok(day) = date.labels[0].parse::<Date>() else { continue };
+                let is_weekend = matches!(day.weekday(), Weekday::Saturday | Weekday::Sunday);
+                let is_holiday = !is_weekend && self.published.is_free_day(day);
+                let weekday = if is_holiday { 0 } else { day.weekday().to_monday_one_offset() };
+                week.entry(weekday).or_default().push(date);
+            }
+            week
+        };
+        subjects.into_iter().map(|(labels, dates)| (labels, week(dates))).collect()
     }
 }
 
