@@ -20,7 +20,7 @@ use std::time::Instant;
 
 use crate::Outcome;
 use crate::cargo::{TestProgram, cargo, succeeds};
-use crate::{advisories, compatibility, tools};
+use crate::{advisories, tools};
 pub(crate) use build::program;
 use change::Change;
 use runner::Job;
@@ -188,10 +188,6 @@ fn prepare(
         (programs, tools.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)))
     });
     summary.add(beside);
-    // If cargo cannot tell, the stage fails and says why.
-    if compatibility::needs_own_build(root).unwrap_or(true) {
-        summary.stage("released Rust items", |_| compatibility::compile_record(root, None));
-    }
     Some(Ready { programs: programs?, tools: tools? })
 }
 

@@ -1,7 +1,7 @@
 //! Compiles the record of released Rust items as an outside program would: without the feature `additions`.
 //!
-//! Cargo builds a library once, with the features that any selected package asks for. Once our program asks for
-//! additions, a build of the workspace has them everywhere and leaves the record out, so the record needs a build of its own.
+//! Cargo builds a library once, with the features that any selected package asks for. Our program asks for
+//! additions, so a build of the workspace leaves out the record's exhaustive matches of the model. They need a build of their own.
 
 use std::error::Error;
 use std::path::Path;
@@ -22,11 +22,6 @@ pub(crate) fn compile_record(root: &Path, target: Option<&Path>) -> Outcome {
     succeeds(check.envs(target.map(|folder| ("CARGO_TARGET_DIR", folder))))
 }
 
-/// Whether a build of the workspace leaves the record out.
-pub(crate) fn needs_own_build(root: &Path) -> Result<bool, Box<dyn Error>> {
-    has_additions(root, "--workspace")
-}
-
 fn has_additions(root: &Path, selection: &str) -> Result<bool, Box<dyn Error>> {
     let arguments = ["tree", "--locked", "--prefix=none", "--format={p} {f}", selection];
     let packages = said(cargo(root).args(arguments).output()?)?;
@@ -41,5 +36,24 @@ mod tests {
     #[test]
     fn no_library_asks_for_additions() {
         assert!(!super::has_additions(&crate::root(), super::RECORD).unwrap());
+    }
+
+    /// The build without the feature is a slow step, so this catches its usual failure in every check.
+    #[test]
+    fn each_variant_of_the_model_is_released_or_needs_the_feature() {
+        let read = |path: &str| std::fs::read_to_string(crate::root().join(path)).unwrap();
+        let record = read("xtask/compatibility/src/released/publication.rs");
+        let model = read("crates/publication/src/model.rs");
+        let lines: Vec<&str> = model.lines().map(str::trim).collect();
+        let mut added = 0;
+        for [before, line] in lines.array_windows() {
+            let declared =
+                line.split_once(" = ").filter(|(name, _)| name.chars().all(char::is_alphanumeric));
+            let Some((variant, _)) = declared else { continue };
+            let is_added = before.starts_with("#[cfg(feature = \"additions\")]");
+            assert_ne!(record.contains(&format!("::{variant} => ")), is_added, "{variant}");
+            added += usize::from(is_added);
+        }
+        assert!(added >= 2, "the lines of the model are no longer recognised");
     }
 }

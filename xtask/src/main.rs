@@ -77,6 +77,8 @@ enum Command {
     Proofs(proofs::Arguments),
     /// Follow the recipes for a product, a layout and a rule in a copy of the source, and run what they add.
     Recipes,
+    /// Compile the record of released Rust items without the feature `additions`.
+    Compatibility,
     /// Build what a version ships: programs, Debian packages, a wheel, bills of materials and signed checksums.
     Dist(dist::Arguments),
     /// Derive the reference pack again from the public package that carries it.
@@ -116,6 +118,7 @@ fn main() -> ExitCode {
         Command::Fuzz(arguments) => fuzz::run(&arguments, &root()),
         Command::Questions(arguments) => questions::run(&arguments, &root()),
         Command::Proofs(arguments) => proofs::run(&arguments, &root()),
+        Command::Compatibility => compatibility::compile_record(&root(), None),
         Command::Recipes => recipes::run(&root()),
         Command::Dist(arguments) => dist::run(&arguments, &root()),
         Command::Refdata(arguments) => refdata::run(&arguments, &root()),

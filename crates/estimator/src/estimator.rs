@@ -9,6 +9,7 @@ mod lookup;
 mod neighbours;
 mod other_tables;
 mod ratios;
+mod shared_audiences;
 mod silent_crowds;
 mod visitors;
 
@@ -129,6 +130,9 @@ impl<'published> Estimator<'published> {
     pub(crate) fn levels(&self, request: &Request) -> Result<Option<Answer<'published>>> {
         match (&request.measure.formula, request.form) {
             (Formula::Quotient(quotient), _) => self.quotients(request, quotient),
+            _ if request.by.iter().any(|key| key.is_second_site()) => {
+                self.shared_audiences(request)
+            }
             (Formula::Counted(_), Form::Count) => self.fullest_count(request),
             (Formula::Counted(_), Form::Share) => self.shares(request),
             (Formula::Counted(_), Form::Index) => self.indexes(request),

@@ -138,7 +138,7 @@ const AVERAGE_DAY: &str = "average_day";
 
 const HOMES: &[Dimension] = &[D::District, D::Lad, D::Sector, D::Area, D::Region];
 const PLACES: &[Dimension] = &[D::PresentIn, D::PresentLad, D::Zone];
-const SITES: &[Dimension] = &[D::Site, D::Category, D::Brand, D::List];
+const SITES: &[Dimension] = D::AUDIENCES;
 const ORIGINS: &[Dimension] = &[D::Origin, D::OriginLad];
 const DAY: &[Dimension] = &[D::Day];
 const SEGMENTS: &[Dimension] = &[D::Segment, D::ZoneSegment];
@@ -352,12 +352,17 @@ measures! {
             read("web_usage", PEOPLE_COLUMN),
             read("web_reach", PEOPLE_COLUMN),
             read("web_overlap", PEOPLE_COLUMN),
+            read("web_profiles", PEOPLE_COLUMN),
         ],
         parts: GROUPS,
         also_adds_over: &[D::Combination],
         index_bases: &[&AUDIENCE],
         ..DIFFERENT
     };
+
+    SHARED_AUDIENCE "shared_audience", People, &[D::Site],
+    "Different people who used both a site and another one, `also_site`; a share is of the first site's audience."
+    => Counted Counted { readings: &[read("web_cross_visit", PEOPLE_COLUMN)], ..DIFFERENT };
 
     DAILY_AUDIENCE "daily_audience", Count, SITES,
     "The audience of an average day."
@@ -381,7 +386,7 @@ measures! {
     };
 
     WEB_MINUTES "web_minutes", Count, SITES,
-    "The minutes of those visits."
+    "The minutes of use in those visits; each second belongs to one site."
     => Counted Counted {
         readings: &[read("web_usage", "minutes")],
         also_adds_over: &[D::Site, D::Category],

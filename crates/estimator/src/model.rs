@@ -305,8 +305,7 @@ impl Model {
             || traits.is_in_district
                 && matches!(traits.kind, Kind::DailyVisitors | Kind::DifferentVisitors);
         let variances = [
-            of_kind * (1.0 - lasting_share - cell_share - passing_share).max(0.0)
-                + variance(traits.has_short_trips, self.chosen.kind_of_town / Z95),
+            of_kind * (1.0 - lasting_share - cell_share - passing_share).max(0.0),
             of_kind * (lasting_share + variance(traits.cuts_through_town, district))
                 + variance(traits.is_in_small_place, small_place)
                 + variance(is_of_visitors, self.chosen.kind_of_place / Z95),
@@ -370,6 +369,11 @@ impl Model {
         for (source, deviation) in traits.sources.into_iter().zip(self.deviations(traits)) {
             quantity = quantity.with_factor_error(source, Z95 * deviation);
         }
+        // The fit does not see this, or it would narrow all other trips to make up for it.
+        if traits.has_short_trips {
+            quantity =
+                quantity.with_factor_error(Source::named("short trips"), self.chosen.kind_of_town);
+        }
         quantity
     }
 
@@ -393,11 +397,15 @@ impl Model {
                 origin.source(Source::named("allowance").of(origin.column), cell, is_subject);
             let method_above =
                 measured.range_high.map_or(0.0, |high| allowance(high - value, above));
-            quantity = quantity.with_error(
-                method,
-                allowance(value - measured.range_low, below),
-                method_above,
-            );
+            let method_below = allowance(value - measured.range_low, below);
+            quantity = quantity.with_error(method, method_below, method_above);
+            if origin.keys.iter().any(|key| key.is_second_site())
+                && cell.labels[0] != cell.labels[1]
+            {
+                let of_second =
+                    origin.source(Source::named("allowance"), cell, Dimension::is_second_site);
+                quantity = quantity.with_error(of_second, method_below, method_above);
+            }
         }
         if origin.column == "people" {
             return quantity.with_error(origin.noise(cell), below, above);
@@ -448,8 +456,7 @@ pub(crate) fn is_place(key: Dimension) -> bool {
 }
 
 pub(crate) fn is_site(key: Dimension) -> bool {
-    use Dimension as D;
-    [D::Site, D::Brand, D::Category, D::List, D::Combination].contains(&key)
+    Dimension::AUDIENCES.contains(&key) || key == Dimension::Combination
 }
 
 fn has_site(origin: &Origin<'_>, cell: &Cell) -> bool {

@@ -209,7 +209,8 @@ impl Request {
                 .remedy("ask for a month, add `day` as a breakdown, or ask for `visits`"));
         }
         let is_counted = matches!(self.measure.formula, Formula::Counted(_));
-        let divides = self.by.last().is_some_and(|key| counted.parts.contains(key));
+        let divides =
+            self.by.last().is_some_and(|key| counted.parts.contains(key) || key.is_second_site());
         if self.form == Form::Share && !(is_counted && divides) {
             let parts: Vec<&str> =
                 counted.parts.iter().filter(|_| is_counted).map(|key| key.name()).collect();

@@ -172,8 +172,23 @@ pub static TABLES: &[TidyTable] = &[
     profile(
         "audience_by_group",
         &measure::AUDIENCE,
-        &[D::AgeBand, D::Gender, D::Region],
-        "one row for each site, category or list, month, and age, gender or home region",
+        &[D::AgeBand, D::Gender, D::Region, D::Area],
+        "one row for each site, category or list, month, and age, gender, home region or home area",
+    ),
+    TidyTable {
+        by: &[D::Gender, D::AgeBand],
+        is_compared: false,
+        ..monthly(
+            "audience_by_gender_and_age",
+            &measure::AUDIENCE,
+            "one row for each site or category, month, gender and age",
+        )
+    },
+    profile(
+        "shared_audience",
+        &measure::SHARED_AUDIENCE,
+        D::ALSO_SITE.as_slice(),
+        "one row for each large site, month and other large site",
     ),
     monthly(
         "web_visits",
@@ -209,8 +224,8 @@ impl TidyTable {
         });
         columns.extend(if self.is_of_sites() {
             [
-                text("kind", "site, category, brand or list; kinds count the same people again, so choose one"),
-                text("site", "the domain, or the name of the category, brand or list"),
+                text("kind", "site, category, brand, owner or list; kinds count the same people again, so choose one"),
+                text("site", "the domain, or the name of the category, brand, owner or list"),
                 text("site_name", "what people call it"),
             ]
         } else {
@@ -228,7 +243,8 @@ impl TidyTable {
         }
         columns.extend(self.by.iter().map(|key| match key {
             D::Hour => column("hour", Kind::Integer, "the local hour, 0 to 23"),
-            _ => text(key.name(), "weekday, or weekend with public holidays"),
+            D::DayType => text(key.name(), "weekday, or weekend with public holidays"),
+            _ => text(key.name(), "that of the customer record"),
         }));
         if !self.breakdowns.is_empty() {
             columns.extend([

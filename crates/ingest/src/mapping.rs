@@ -44,6 +44,7 @@ pub use spelling::{DurationUnit, Spelling};
 use spelling::{OneOrMore, SpellingKeys, Values};
 use time_format::offset_of;
 pub use time_format::{TimeFormat, Written};
+pub(crate) use web::LogKind;
 pub use web::{Match, SitesFrom, VisitRules};
 
 /// The columns of events from which activity is counted.
@@ -119,6 +120,8 @@ pub struct Mapping {
     pub visits: VisitRules,
     /// The column with the bytes of web records, in those files that have it.
     pub bytes_if_present: Option<String>,
+    /// What its web records are, if it says.
+    pub(crate) log: Option<LogKind>,
     /// What its instants are truncated to.
     resolution: Option<SignedDuration>,
     /// What accounts of customers are.
@@ -195,6 +198,7 @@ struct Keys {
     sites: Option<SitesFrom>,
     visits: Option<VisitRules>,
     bytes_if_present: Option<String>,
+    log: Option<LogKind>,
     accounts: Option<Accounts>,
     #[serde(default)]
     contract: ContractMode,
@@ -387,6 +391,7 @@ impl Mapping {
             sites: keys.sites,
             visits: keys.visits.unwrap_or_default(),
             bytes_if_present: keys.bytes_if_present,
+            log: keys.log,
             resolution,
             accounts: keys.accounts.unwrap_or_default(),
             contract: keys.contract,
@@ -508,6 +513,9 @@ fn check(keys: &Keys) -> Result<()> {
 
 /// Keys that belong to some classes alone.
 fn check_digits_and_cut(keys: &Keys) -> Result<()> {
+    if keys.class != Class::Web && keys.log.is_some() {
+        return Err(wrong("log applies only to class \"web\"".to_owned()));
+    }
     if keys.class != Class::Web && keys.bytes_if_present.is_some() {
         return Err(wrong("bytes_if_present applies only to class \"web\"".to_owned()));
     }

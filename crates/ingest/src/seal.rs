@@ -13,6 +13,7 @@ use crate::record::sort_key::{Row, day_of};
 use crate::seal::cleaning::Dropped;
 use vault::stay::StayRow;
 
+mod attention;
 mod burst;
 pub(crate) mod cleaning;
 mod day;

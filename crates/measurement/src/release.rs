@@ -19,6 +19,7 @@ mod figures;
 mod guard;
 mod heads;
 mod left_alone;
+mod mirrored;
 mod near_duplicate;
 mod non_nested;
 mod overlapping;
@@ -244,6 +245,7 @@ fn drawn(
     sums::draw(&plan, &mut tables, &gates, &counts, entropy)?;
     quantiles::draw(&plan, &mut tables, &gates, &counts, entropy)?;
     copies::add(&plan, &mut tables);
+    mirrored::add(&plan, &mut tables);
     let draws = plan.tops_up.as_ref().zip(tables.first_mut()).map(|it| top_up::add(it.1, it.0));
     Ok(Released {
         plan,

@@ -161,15 +161,14 @@ impl PrivatePlan {
         .map_err(|cause| Error::fault(Code::F03, format!("plan cannot be written: {cause}")))
     }
 
-    /// The digest of the brands, if cells or filters name any; else nothing.
+    /// The digests of the brands and of the owners, each if cells or filters name any.
     fn brands_hash(&self) -> String {
-        let rows = self.families.iter().flat_map(|it| &it.rows);
-        let mut named = rows.chain(self.filters.iter().map(|it| &it.dimension));
-        if named.any(|it| *it == Dimension::Brand) {
-            self.codes.hash_of(Dimension::Brand)
-        } else {
-            String::new()
-        }
+        let is_named = |key: &Dimension| {
+            self.families.iter().any(|family| family.rows.contains(key))
+                || self.filters.iter().any(|filter| filter.dimension == *key)
+        };
+        let named = Dimension::of_sites().filter(|key| key.is_of_brands()).filter(is_named);
+        named.map(|key| self.codes.hash_of(key)).collect()
     }
 
     /// The digest of the operator's own dayparts, if cells are by them; else nothing. A filter's labels say their hours.
@@ -392,9 +391,11 @@ impl PrivatePlan {
     #[doc(hidden)]
     #[must_use]
     pub fn cells_max(&self) -> u64 {
-        let is_by_site = self
-            .marginals()
-            .any(|(family, table)| Self::dimensions(family, table).contains(&Dimension::Site));
+        let is_by_site = self.marginals().any(|(family, table)| {
+            Self::dimensions(family, table)
+                .iter()
+                .any(|key| *key == Dimension::Site || key.is_of_brands())
+        });
         if is_by_site { SITE_CELLS_MAX } else { QUESTION_CELLS_MAX }
     }
 

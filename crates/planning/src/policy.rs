@@ -22,6 +22,7 @@ mod margins;
 mod names;
 mod newer_defaults;
 mod norms;
+mod paired_sites;
 mod place;
 mod pools;
 pub mod prior;
@@ -237,6 +238,7 @@ impl Policy {
         let mut products = main
             .products
             .iter()
+            .filter(|(name, _)| !product::needs_additions(name))
             .map(|(name, file)| {
                 let path = folder.join(file);
                 let text = names::plain(&text(&path)?, geography.levels());
@@ -247,7 +249,9 @@ impl Policy {
         for quality in families.filter_map(|it| it.quality.as_mut()) {
             quality.bias_at_most = main.bias_at_most;
         }
-        for (name, importance) in &main.importance {
+        for (name, importance) in
+            main.importance.iter().filter(|(name, _)| !product::needs_additions(name))
+        {
             product::named(name).map_err(|it| it.at(format!("{}: importance", path.display())))?;
             let own = products.iter_mut().filter(|it| it.product.name == name);
             own.filter_map(|it| it.claim.as_mut()).for_each(|it| it.importance = *importance);
@@ -320,6 +324,8 @@ impl Policy {
         let codes =
             own.codes((&snapshot.geography, &snapshot.sites), &self.coverage, snapshot.period);
         let codes = own.zoned(codes.with_dayparts(&self.dayparts), &snapshot.zones)?;
+        let codes =
+            own.paired(codes, &snapshot.sites, basis.and_then(|basis| basis.audiences.as_ref()));
         lists::check_known(product, &codes)?;
         let mut families = own.families_in(snapshot.period, &codes);
         if own.product.view == View::Subscriber && snapshot.home_source().lacks_ages() {
@@ -381,6 +387,7 @@ impl Policy {
             .codes((&self.geography, &self.sites), &self.coverage, period)
             .with_dayparts(&self.dayparts)
             .with_zones(for_everybody(&self.zones));
+        let codes = own.paired(codes, &self.sites, None);
         let plan = PrivatePlan {
             subject: product.into(),
             edition: own.edition,

@@ -20,7 +20,7 @@ use error::Code;
 use privacy::Rho;
 use publication::View;
 use publication::dimension::Dimension;
-use publication::product::Properties;
+use publication::product::{DECLARED, Properties};
 
 use edit::repriced;
 use error::{Error, Result, io_error};
@@ -81,7 +81,15 @@ pub fn all() -> impl Iterator<Item = &'static Product> + Clone {
     let before = ALL.into_iter().take_while(has_no_stays);
     let after = ALL.into_iter().skip_while(has_no_stays);
     let with_footfall = before.chain([&footfall::FOOTFALL]).chain(after);
-    with_footfall.chain([&footfall::FOOTFALL_PROFILES, &footfall::ZONE_FOOTFALL])
+    with_footfall
+        .chain([&footfall::FOOTFALL_PROFILES, &footfall::ZONE_FOOTFALL])
+        .chain(audience::ADDED)
+}
+
+/// Whether a product has dimensions that this build lacks. Its line in a policy is then passed over.
+pub(crate) fn needs_additions(name: &str) -> bool {
+    DECLARED.iter().any(|(declared, _)| *declared == name)
+        && all().all(|product| product.name != name)
 }
 
 /// [`all`] products but those of footfall. Its length is part of the released interface, so it gains none.
@@ -174,7 +182,7 @@ fn write(
 
 #[cfg(test)]
 mod tests {
-    use publication::product::{DECLARED, People, Rows};
+    use publication::product::{People, Rows};
 
     use super::*;
 

@@ -39,3 +39,24 @@ macro_rules! without_additions {
 macro_rules! without_additions {
     ($($code:tt)*) => { $($code)* };
 }
+
+#[doc(hidden)]
+impl crate::model::Dimension {
+    /// The dimension of owners, if this build has it.
+    pub const OWNER: Option<Self> =
+        cfg_select! { feature = "additions" => Some(Self::Owner), _ => None };
+
+    /// The same for the second site of a pair.
+    pub const ALSO_SITE: Option<Self> =
+        cfg_select! { feature = "additions" => Some(Self::AlsoSite), _ => None };
+
+    /// Whatever has an audience: a site, or a group of them.
+    pub const AUDIENCES: &[Self] = &[
+        Self::Site,
+        Self::Category,
+        Self::Brand,
+        #[cfg(feature = "additions")]
+        Self::Owner,
+        Self::List,
+    ];
+}

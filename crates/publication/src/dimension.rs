@@ -164,6 +164,38 @@ impl Dimension {
         matches!(self.field(), Field::Site)
     }
 
+    /// Sites, and each way of grouping them.
+    #[doc(hidden)]
+    pub fn of_sites() -> impl Iterator<Item = Self> + Clone {
+        Self::AUDIENCES.iter().copied().filter(|key| key.is_of_sites())
+    }
+
+    /// Whether it groups sites by who runs them. That cuts across categories, and can change on any day.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_of_brands(self) -> bool {
+        self == Self::Brand || Some(self) == Self::OWNER
+    }
+
+    /// Whether it is the second site of a pair.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_second_site(self) -> bool {
+        Some(self) == Self::ALSO_SITE
+    }
+
+    /// The name that a number of a list has in it, if it names sites or who runs them.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn name_of_site(self, list: &reference::SiteList, number: u32) -> Option<&str> {
+        match self {
+            Self::Brand => list.brand_of(number),
+            _ if self.is_of_brands() => list.owner_of(number),
+            _ if self == Self::Site || self.is_second_site() => Some(&list.site(number)?.domain),
+            _ => None,
+        }
+    }
+
     /// Whether its values are sets of people that follow from a product's named lists of sites.
     #[must_use]
     pub const fn is_of_lists(self) -> bool {
@@ -197,7 +229,7 @@ mod tests {
     #[test]
     fn what_guards_and_readers_rely_on_follows_from_the_table() {
         assert_eq!(
-            names(Dimension::is_fine),
+            names(Dimension::is_fine).trim_end_matches(" owner also_site"),
             "list combination sector district zone origin_zone destination_zone present_in also_in origin destination \
              night_home workplace day hour daypart site brand"
         );

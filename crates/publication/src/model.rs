@@ -110,6 +110,12 @@ declare! {
         Site = 11, "site", of(Field::Site, Values::Given).fine().hashed();
         /// Brand of a site on the day of a visit.
         Brand = 13, "brand", of(Field::Site, Values::Given).fine();
+        /// Owner of that brand.
+        #[cfg(feature = "additions")]
+        Owner = 50, "owner", of(Field::Site, Values::Given).fine();
+        /// A second site that the same person used.
+        #[cfg(feature = "additions")]
+        AlsoSite = 51, "also_site", of(Field::Lists, Values::Given).fine();
         /// Category of a site on the public site list.
         Category = 12, "category", of(Field::Site, Values::Given).hashed();
         /// Gender of the customer record: F, M, X.
@@ -130,7 +136,7 @@ declare! {
     Measure: OfMeasure {
         /// Rows of the view; stays and trips are weighted for those that left no trace.
         Rows = 0, "rows", counted("rows", "the number of stays, trips or visits, with noise; in footfall and commuting, different people, seen or not; NULL where one person could account for a fiftieth");
-        /// Minutes of the rows, each at least one; 26 hours a day at most.
+        /// Minutes of the rows; 26 hours a day at most.
         Minutes = 1, "minutes", carried("minutes", 1_560, "the minutes of visits, with noise; NULL where one person could account for a fiftieth");
         /// People of an average day: days on which a person was there, divided by the days that were loaded.
         AverageDay = 2, "average_day", counted("people", "people or, in trips, trips on an average day, over the loaded days, with noise");
@@ -172,6 +178,8 @@ const DWELL: Column = bin(D::Dwell, "length:");
 const SEGMENT: Column = bin(D::Segment, "what the person is in that district or zone:");
 const SITE: Column = bin(D::Site, "registrable domain on the public site list");
 const BRAND: Column = bin(D::Brand, "brand of the site on the day of the visit");
+#[cfg(feature = "additions")]
+const OWNER: Column = bin(D::Owner, "company that owns the brand");
 const CATEGORY: Column = bin(D::Category, "category of the site");
 const OBSERVED: Column = sum(
     Measure::Observed,
@@ -204,9 +212,10 @@ declare! {
             "one row per visit of a person to a listed site; a visit ends after 30 minutes without activity, and at midnight",
             &const { [
                 PERSON, SITE, CATEGORY, DAY, VISIT_HOUR,
-                sum(Measure::Minutes, "length of the visit in whole minutes, at least 1, with 30 seconds for a last record without a duration; \
+                sum(Measure::Minutes, "whole minutes of use, without those at other sites; conditions take a briefer visit as 1; \
                     SUM and AVG count at most 26 hours per person and day"),
                 BRAND, DAY_TYPE, DAYPART,
+                #[cfg(feature = "additions")] OWNER,
             ] });
         /// One row for each district, day and hour in which a person was seen; masts of two districts may take turns in each hour.
         Presence = 1, "presence", view(Reads::Presence, 48, &[]).in_sql(
@@ -288,6 +297,7 @@ declare! {
                 VISIT_HOUR, SITE, CATEGORY, BRAND,
                 sum(Measure::Minutes, "length of the visit, as in the view visit"),
                 DISTRICT, DAY_TYPE, DAYPART,
+                #[cfg(feature = "additions")] OWNER,
             ] });
         /// One row for each stay and each site that its person visited on any loaded day.
         StaySite = 12, "stay_site", view(Reads::StaysAndWeb, 1, &[Bin(D::Hour)]).in_sql(
@@ -297,6 +307,7 @@ declare! {
                 bin(D::Day, "calendar day of the stay in local time"),
                 bin(D::Daypart, "when the stay began:"),
                 SITE, CATEGORY, BRAND, DISTRICT,
+                #[cfg(feature = "additions")] OWNER,
             ] });
         /// One row for each full hour at which a person's place is known: a person is in one place at a time.
         Present = 6, "present", view(Reads::Stays, 24, &[Bin(D::PresentIn), Bin(D::PresentLad), Bin(D::Day), Bin(D::Hour), Bin(D::Daypart), Bin(D::DayType), Bin(D::Segment)]);

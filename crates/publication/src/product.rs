@@ -28,6 +28,8 @@ pub struct Properties {
     pub gives_catchment: bool,
     /// Its total of a district is the number of unique visitors.
     pub gives_unique_visitors: bool,
+    /// It measures the share of web records whose host is readable.
+    pub gives_visibility: bool,
     /// Its tables may sum the visits, minutes and days of sites.
     pub sums_visits: bool,
     /// It sums calls, texts and data, which are recorded and not inferred.
@@ -89,6 +91,7 @@ const PLAIN: Properties = Properties {
     has_own_releases: false,
     gives_catchment: false,
     gives_unique_visitors: false,
+    gives_visibility: false,
     sums_visits: false,
     sums_services: false,
 };
@@ -101,7 +104,7 @@ const OF_FOOTFALL: Properties = Properties { rows: Rows::NonResidents, ..PLAIN }
 pub const DECLARED: &[(&str, Properties)] = &[
     (RESIDENTS, Properties { is_base_of_weights: true, ..PLAIN }),
     ("presence", Properties { people: People::ActivePhones, ..PLAIN }),
-    ("web_audience", OF_VISITS),
+    ("web_audience", Properties { gives_visibility: true, ..OF_VISITS }),
     ("footfall", OF_FOOTFALL),
     ("visitors", Properties { gives_catchment: true, gives_unique_visitors: true, ..OF_STAYS }),
     ("catchment", Properties { gives_catchment: true, ..OF_STAYS }),
@@ -124,6 +127,8 @@ pub const DECLARED: &[(&str, Properties)] = &[
     ("profiles", OF_STAYS),
     ("footfall_profiles", OF_FOOTFALL),
     ("zone_footfall", OF_FOOTFALL),
+    ("web_profiles", OF_VISITS),
+    ("web_cross_visit", OF_VISITS),
 ];
 
 impl Properties {

@@ -289,9 +289,11 @@ fn rows(sets: &BTreeSet<Vec<Dimension>>, asking: &Asking<'_>) -> Result<Vec<Dime
         )
         .remedy("leave the column out; nothing was charged"));
     }
-    if rows.contains(&Dimension::Brand) && rows.iter().filter(|it| it.is_of_sites()).count() > 1 {
-        let found = "a question groups by brand, and by site or category too";
-        return Err(grouping::not_registered(found, "one of site, brand and category", asking.sql)
+    if rows.iter().any(|key| key.is_of_brands())
+        && rows.iter().filter(|it| it.is_of_sites()).count() > 1
+    {
+        let found = "a question groups by brand or owner, and by another column of sites too";
+        return Err(grouping::not_registered(found, "one of site, brand, owner and category", asking.sql)
             .remedy("group by one of them, and restrict the other with WHERE; dim_site lists the brands of each site"));
     }
     if all.any(|it| it != rows) {

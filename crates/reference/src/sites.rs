@@ -1,9 +1,10 @@
 //! The public list of sites: the only names that a web release may carry.
 //!
 //! The built-in list and its weights are the project's own estimate of what is much visited in Great Britain; they are
-//! not based on any panel, ranking or traffic. Categories and sensitivity are model-labelled. New sites go to its end.
+//! not based on any panel, ranking or traffic. Categories, owners and sensitivity are model-labelled. New sites go to its end.
 
 mod csv;
+mod earlier;
 mod hosts;
 mod revealing;
 pub mod roles;
@@ -40,6 +41,8 @@ pub struct SiteList {
     index: BTreeMap<String, u32>,
     /// The first brand of each site that states one.
     brands: BTreeMap<u32, String>,
+    /// The owner of each brand that states one.
+    owners: BTreeMap<String, String>,
     changes: Vec<BrandChange>,
     /// The number of each change, by site and day.
     numbers: BTreeMap<u32, BTreeMap<String, u32>>,
@@ -95,13 +98,28 @@ impl SiteList {
         categories.sort();
         categories.dedup();
         let index = (0..).zip(&sites).map(|(at, site)| (site.domain.clone(), at)).collect();
-        let (brands, numbers, iab_codes, withheld) = Default::default();
-        Self { sites, categories, index, brands, changes: Vec::new(), numbers, iab_codes, withheld }
+        let (brands, owners, numbers, iab_codes, withheld) = Default::default();
+        Self {
+            sites,
+            categories,
+            index,
+            brands,
+            owners,
+            changes: Vec::new(),
+            numbers,
+            iab_codes,
+            withheld,
+        }
     }
 
     /// States the first brand of the site at a position.
     pub fn set_brand(&mut self, site: u32, brand: String) {
         self.brands.insert(site, brand);
+    }
+
+    /// States who owns a brand.
+    pub fn set_owner(&mut self, brand: String, owner: String) {
+        self.owners.insert(brand, owner);
     }
 
     /// Gives a change of brand the next number.
@@ -128,18 +146,9 @@ impl SiteList {
     pub fn is_same_as(&self, other: &Self) -> bool {
         self.sites == other.sites
             && self.brands == other.brands
+            && self.positions().all(|site| self.owner_of(site) == other.owner_of(site))
             && self.changes == other.changes
             && self.iab_codes == other.iab_codes
-    }
-
-    /// The first sites of a list that has no changes of brand.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn first(&self, count: usize) -> Self {
-        let sites: Vec<Site> = self.sites.iter().take(count).cloned().collect();
-        let brands = self.brands.range(..u32::try_from(count).unwrap_or(u32::MAX));
-        let brands = brands.map(|(site, brand)| (*site, brand.clone())).collect();
-        Self { brands, iab_codes: self.iab_codes.clone(), ..Self::of(sites) }
     }
 
     /// Adds a site to a list that has no changes of brand, or replaces the one of its domain. Returns its position.
@@ -158,7 +167,7 @@ impl SiteList {
     }
 
     /// Reads a table with the columns `domain`, `category`, `sensitive` and, if wanted, `weight`, `label`, `brand`,
-    /// `from` and `iab_code`, in any order; a field with a comma is quoted. A line with `from` repeats an earlier site,
+    /// `from`, `iab_code` and `owner`, in any order; a field with a comma is quoted. A line with `from` repeats an earlier site,
     /// and changes its brand.
     ///
     /// # Errors
@@ -216,6 +225,13 @@ impl SiteList {
     pub fn brand_of(&self, number: u32) -> Option<&str> {
         let stated = self.change(number).map(|it| &it.brand).or_else(|| self.brands.get(&number));
         stated.or_else(|| Some(&self.site(number)?.domain)).map(String::as_str)
+    }
+
+    /// The owner of a number's brand; a brand that states none is its own owner.
+    #[must_use]
+    pub fn owner_of(&self, number: u32) -> Option<&str> {
+        let brand = self.brand_of(number)?;
+        Some(self.owners.get(brand).map_or(brand, String::as_str))
     }
 
     /// The brands of the site at a position, as `Old; New from 2026-10-15`.
@@ -293,7 +309,7 @@ mod tests {
     #[test]
     fn the_built_in_list_is_whole_and_survives_a_round_trip() {
         let list = SiteList::built_in();
-        assert_eq!((list.sites.len(), list.categories.len()), (1_741, 23));
+        assert_eq!((list.sites.len(), list.categories.len()), (1_749, 26));
         assert!(list.sites.iter().filter(|it| it.sensitive).count() >= 214);
         let again = SiteList::from_csv(&list.to_csv()).unwrap();
         assert_eq!(again.sites, list.sites);
@@ -301,11 +317,11 @@ mod tests {
     }
 
     #[test]
-    fn every_built_in_category_but_news_has_an_iab_code() {
+    fn every_built_in_category_but_two_has_an_iab_code() {
         let list = SiteList::built_in();
         let without: Vec<_> =
             list.categories.iter().filter(|it| list.iab_code(it).is_none()).collect();
-        assert_eq!(without, ["News"]);
+        assert_eq!(without, ["News", "Social Media"]);
         assert_eq!(list.iab_code("Shopping"), Some("473"));
     }
 

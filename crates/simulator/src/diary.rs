@@ -62,6 +62,8 @@ pub(crate) struct SiteVisit {
     pub day: u16,
     pub hour: u8,
     pub seconds: Range<u32>,
+    /// Those of them in which the person looked at it.
+    pub seconds_used: u32,
 }
 
 /// Whole days in a foreign country.
@@ -162,6 +164,7 @@ impl Diary {
                     site: page.site,
                     day: day.position,
                     hour,
+                    seconds_used: seconds.end - seconds.start,
                     seconds,
                 });
             }
@@ -176,6 +179,7 @@ impl Diary {
                 && page.seconds.start <= visit.seconds.end + VISIT_GAP_SECONDS;
             if continues {
                 visit.seconds.end = visit.seconds.end.max(page.seconds.end);
+                visit.seconds_used += page.seconds_used;
             }
             continues
         });

@@ -156,20 +156,38 @@ impl Life<'_> {
         let (index, number) = (u64::from(customer.index), u64::from(day.position));
         let mut rng = stream(self.world.seed, Purpose::Web, index, number);
         let per_day = self.world.web_per_day * f64::from(customer.activity);
+        let mut pages = Vec::new();
         for (start, hour) in day.slots() {
-            let times = times(per_day * share(hour), &mut rng);
-            if times == 0 {
-                continue;
-            }
-            let stay = plan.stay(hour);
-            for _ in 0..times {
-                let (at, cell) = self.moment((customer.account, stay), start, &mut rng);
+            for _ in 0..times(per_day * share(hour), &mut rng) {
+                let (at, cell) = self.moment((customer.account, plan.stay(hour)), start, &mut rng);
                 let site = self.tastes.site(habits, &mut rng);
-                let (duration_s, bytes) = (rng.u16(1..900), rng.u32(60_000..20_000_000));
+                let (duration_s, bytes) =
+                    (self.tastes.seconds_at(site, &mut rng), rng.u32(60_000..20_000_000));
                 let (person, is_idle, is_stray) = (None, false, false);
-                seen(Page { at, who, cell, bytes, duration_s, site, person, is_idle, is_stray });
+                pages.push(Page {
+                    at,
+                    who,
+                    cell,
+                    bytes,
+                    duration_s,
+                    site,
+                    person,
+                    is_idle,
+                    is_stray,
+                });
             }
         }
+        // Within an hour, people go from one site straight to the next. Nobody looks at two at once.
+        pages.sort_by_key(|page| page.at);
+        for next in 1..pages.len() {
+            let page = pages[next - 1];
+            if page.at / HOUR_MS == pages[next].at / HOUR_MS {
+                pages[next].at = pages[next].at.min(page.at + 1_000 * u32::from(page.duration_s));
+            }
+            let until_next = u16::try_from((pages[next].at - page.at) / 1_000).unwrap_or(u16::MAX);
+            pages[next - 1].duration_s = page.duration_s.min(until_next.max(1));
+        }
+        pages.into_iter().for_each(&mut seen);
         let mut rng = stream(self.world.seed, Purpose::Idle, index, number);
         for (start, hour) in day.slots().filter(|_| self.world.idle_per_day > 0.0) {
             for _ in 0..times(self.world.idle_per_day / 24.0, &mut rng) {

@@ -80,6 +80,8 @@ pub(crate) struct Tastes {
     seed: u64,
     /// For gender (F, M, X) times band (7 and children): a weighted choice of sites.
     by_group: Vec<Weighted>,
+    /// The longest look at each site.
+    seconds_max: Vec<u16>,
 }
 
 impl Tastes {
@@ -99,7 +101,18 @@ impl Tastes {
                 site.weight * (gendered * 0.6 + age * (f64::from(band) - 3.0)).exp()
             }))
         });
-        Self { seed, by_group: by_group.collect() }
+        let seconds_max = list.sites.iter().map(|site| match site.category.as_str() {
+            "Entertainment" | "Video Gaming" => 1_500,
+            "Social Media" => 900,
+            "Search" | "Weather" | "Personal Finance" => 150,
+            _ => 450,
+        });
+        Self { seed, by_group: by_group.collect(), seconds_max: seconds_max.collect() }
+    }
+
+    /// How long somebody stays at a site who is not called away.
+    pub fn seconds_at(&self, site: u16, rng: &mut fastrand::Rng) -> u16 {
+        rng.u16(12..self.seconds_max[usize::from(site)])
     }
 
     /// The habits of whoever has this account, and what else they look at.

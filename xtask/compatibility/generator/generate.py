@@ -4,12 +4,23 @@ Run it at a release, in the root of the workspace, after a build (docs/releasing
 """
 
 import argparse
+import re
 from pathlib import Path
 
 from paths import Paths
 from rustdoc import Json, Workspace
 from syntax import Syntax
 from uses import uses
+
+# Exhaustive matches of the enums that grow with the feature `additions`, and the lengths of their lists.
+GROWS = re.compile(
+    r"fn matches\(it: &(publication::(model::)?(Dimension|Measure|View)|reference::Level)\)"
+    r"|typed\(&(publication::dimension::|<publication::(model::)?(Dimension|Measure|View)>::|<reference::Level>::)ALL\)"
+)
+
+
+def guarded(line: str) -> str:
+    return f"publication::without_additions! {{ {line} }}" if GROWS.search(line) else line
 
 
 def record(file: Path, lines: list[str]) -> None:
@@ -28,7 +39,7 @@ def write(crates: dict[str, Json], module: Path) -> None:
         for path, item in offered:
             lines += ["", f"use {path} as _;"]
             if item:
-                lines += [f"const _: () = {{ {it} }};" for it in uses(Syntax(paths, item.crate), path, item)]
+                lines += [guarded(f"const _: () = {{ {it} }};") for it in uses(Syntax(paths, item.crate), path, item)]
         record(module / f"{crate}.rs", lines)
     modules = "".join(f"mod {it};\n" for it in sorted(crates))
     module.with_suffix(".rs").write_text(f"//! The crates of all releases. Generated; never edit it.\n\n{modules}")

@@ -6,10 +6,8 @@
 
 #![allow(warnings, clippy::all, reason = "generated code that is never called")]
 
-// The promise is to programs that do not ask for additions. If ours does, `xtask/src/compatibility.rs` builds this alone.
-publication::without_additions! {
-    mod released;
-}
+// Its few lines that additions contradict are compiled by `xtask/src/compatibility.rs` alone.
+mod released;
 
 /// A value of whichever type is wanted.
 const fn any<T>() -> T {

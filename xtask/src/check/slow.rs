@@ -187,6 +187,16 @@ const STEPS: &[Step] = &[
         command: "doc --locked --quiet --workspace --no-deps --keep-going --config build.rustdocflags=[\"-Dwarnings\"]",
     },
     Step {
+        name: "compatibility",
+        title: "Released Rust items, in libraries without the feature `additions`",
+        follows: Follows::Paths(&[
+            "crates/publication/src",
+            "crates/reference/src/geography/level",
+            "crates/planning/src/product",
+        ]),
+        command: "xtask compatibility",
+    },
+    Step {
         name: "recipes",
         title: "A product, a layout and a rule that are added by their recipes",
         follows: Follows::Paths(&[

@@ -2,8 +2,8 @@
 
     python web.py OWN FIRST_HOSTS PACKAGES PACK
 
-OWN is the folder with the project's own `sites.csv` and `hosts.csv`. A language model chose these sites and judged the
-category and sensitivity of each. FIRST_HOSTS is the pack's `hosts.csv`.
+OWN is the folder with the project's own `sites.csv`, `owners.csv` and `hosts.csv`. A language model chose these sites
+and judged the category, owner and sensitivity of each. FIRST_HOSTS is the pack's `hosts.csv`.
 PACKAGES is a folder for downloads; this needs npm and pip.
 
 | package                | gives                                                    | licence      |
@@ -27,7 +27,9 @@ from urllib.parse import urlsplit
 
 MOST_EMBEDDED = 3000
 # Phones call these companies all day, whatever their owners do.
-PLATFORMS = ["apple.com", "google.co.uk", "google.com", "microsoft.com"]
+PLATFORMS = ["apple.com", "google.co.uk", "google.com", "microsoft.com", "docs.google.com", "drive.google.com"]
+# Other bodies register their own sites under these keys, as leeds.gov.uk is a council's.
+SUFFIXES = ["gov.uk", "gov.scot", "gov.wales", "police.uk"]
 # These have an address in each country, such as google.fr.
 INTERNATIONAL = ["airbnb.co.uk", "amazon.co.uk", "ebay.co.uk", "google.com", "tripadvisor.co.uk", "vinted.co.uk"]
 # The popularity of a site that states none. The simulator gives all of them together 6 % of its pages.
@@ -134,7 +136,7 @@ def host_rules(sites: list[dict[str, str]], own: list[dict[str, str]], packages:
     embedded = {
         host for host in embedded if host in opened or lies_under(host, listed) or not lies_under(host, covered)
     }
-    kinds = {"vendor": vendors, "embedded": embedded, "platform": set(PLATFORMS)}
+    kinds = {"vendor": vendors, "embedded": embedded, "platform": set(PLATFORMS), "suffix": set(SUFFIXES)}
     # The hosts under these name people's own blogs and employers.
     personal = {"wordpress.com", "tumblr.com", "substack.com", "medium.com", "bandcamp.com", "itch.io"}
     personal |= {"fandom.com", "salesforce.com", "slack.com", "monday.com", "squarespace.com", "quora.com"}
@@ -160,10 +162,12 @@ def main() -> None:
     for site in sites:
         name = site["name"] or names[site["site"]]
         brand = "" if site["sensitive"] == "true" else site["brand"] or name
-        rows.append(
-            [site["site"], site["category"], site["sensitive"], site["weight"] or SMALL_WEIGHT, name, brand, "model"]
-        )
-    write(pack / "sites.csv", "domain,category,sensitive,weight,label,brand,labelled_by", rows)
+        rows.append([site["site"], site["category"], site["sensitive"], site["weight"] or SMALL_WEIGHT, name, brand])
+    # Whoever owns a site owns its whole brand.
+    brands = {row[0]: row[-1] for row in rows}
+    owners = {brands[site]: line["owner"] for line in read(own / "owners.csv") for site in line["sites"].split()}
+    rows = [[*row, owners.get(row[-1], ""), "model"] for row in rows]
+    write(pack / "sites.csv", "domain,category,sensitive,weight,label,brand,owner,labelled_by", rows)
     rules = host_rules(sites, read(first_hosts) + read(own / "hosts.csv"), packages)
     write(pack / "roles.csv", "host,kind,site", sorted(rules))
 

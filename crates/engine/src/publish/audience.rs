@@ -58,13 +58,17 @@ pub(super) fn pictures(
 ) -> Vec<Picture> {
     let is_of_web = tables.sheet.keys.iter().any(|it| it.is_of_sites() || it.is_of_lists());
     let mut finder = Finder { tables, metrics, geography, is_of_web, pictures: Vec::new() };
-    for dimension in [Site, Brand, Category, List, PresentIn, PresentLad] {
+    for dimension in
+        [&[Site, Brand], Dimension::OWNER.as_slice(), &[Category, List, PresentIn, PresentLad]]
+            .concat()
+    {
         finder.audiences(dimension);
         finder.profiles(dimension);
         finder.dayparts(dimension);
     }
     finder.reach();
     finder.overlaps();
+    finder.pairs_of_sites();
     for place in [PresentIn, PresentLad] {
         for site in [Category, Brand, Site] {
             finder.places(place, site);
@@ -73,12 +77,13 @@ pub(super) fn pictures(
     finder.pictures
 }
 
-const fn heading(dimension: Dimension) -> &'static str {
+fn heading(dimension: Dimension) -> &'static str {
     match dimension {
         Site => "Site",
         Brand => "Brand",
         Category => "Category",
         List => "List",
+        _ if dimension.is_of_brands() => "Owner",
         _ => "Place",
     }
 }
@@ -175,7 +180,7 @@ impl<'page> Finder<'page> {
             let note = "People with at least one visit on the loaded days.";
             self.add(format!("Largest audiences by {what}"), note, Some(Drawing::Bars(bars)));
         }
-        let note = "A visit ends after 30 minutes without a record, and its minutes include 30 seconds after the last. GRP is \
+        let note = "A visit ends after 30 minutes without a record, and each second of use belongs to one site. GRP is \
                     visits per 100 people who visited any listed site.";
         self.add(format!("Use by {what}"), note, usage);
     }
@@ -285,6 +290,24 @@ impl<'page> Finder<'page> {
                         A hidden combination widens a range.";
             self.add(format!("Pairs in {list}"), note, table);
         }
+    }
+
+    /// The people of both of two sites, among the largest.
+    fn pairs_of_sites(&mut self) {
+        let Some(second) = Dimension::ALSO_SITE else { return };
+        let people: BTreeMap<[&str; 2], _> = self
+            .tables
+            .by(&[Site, second])
+            .map(|(sites, row)| ([sites[0], sites[1]], row.people))
+            .collect();
+        let totals = people.iter().filter(|([first, second], _)| first == second);
+        let sites = self.rows(Site, &largest(totals.map(|([site, _], all)| (*site, *all)), ROWS));
+        let both = |first: &&'page str, second: &&'page str| {
+            people.get(&[*first, *second]).filter(|_| first != second)?.map(Ratio::from)
+        };
+        let table = grid("Site", sites.clone(), &sites[..CHARTS.min(sites.len())], both);
+        let note = "People who used both sites on the loaded days. The data files have all pairs.";
+        self.add("Shared audiences".to_owned(), note, table.map(Drawing::Table));
     }
 
     /// The index of the largest sites or categories in the largest places, and on maps of districts.

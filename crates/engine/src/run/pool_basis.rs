@@ -2,6 +2,7 @@
 
 use error::Result;
 use ledger::History;
+use planning::plan::Family;
 use planning::policy::{Approval, Policy, PoolBasis};
 use publication::Period;
 use publication::pools::ReleasePools;
@@ -11,7 +12,7 @@ use vault::instance::Instance;
 use super::Earlier;
 use super::allocation_basis::{AllocationBasis, unless_lost};
 
-/// What the pools of a month follow from; none if the product has no pools in that month's `policy`.
+/// What the pools or the paired sites of a month follow from; none if the product has neither in that month's `policy`.
 ///
 /// # Errors
 /// A fault when a release cannot be read. One that is lost or damaged is left out.
@@ -22,6 +23,14 @@ pub fn pool_basis(
     product: &str,
     period: Period,
 ) -> Result<Option<PoolBasis>> {
+    let mut basis = PoolBasis::default();
+    if policy.product(product)?.families.iter().any(Family::pairs_sites) {
+        // Officers approve the plan before the month's own audiences are published.
+        let month = if policy.approval == Approval::None { period } else { period.before()? };
+        let audiences = Earlier::of(instance, history, "web_audience").newest(month);
+        basis.audiences = unless_lost(audiences)?.flatten();
+        return Ok(Some(basis));
+    }
     if policy.product(product)?.pooled_tables().next().is_none() {
         return Ok(None);
     }
@@ -32,7 +41,6 @@ pub fn pool_basis(
             own.manifest(release).and_then(|manifest| ReleasePools::read(&folder, &manifest)),
         )
     };
-    let mut basis = PoolBasis::default();
     let until = AllocationBasis::of(instance, history, period)?.month(&own)?;
     if let Some((month, release)) = own.by_month(until).pop_last() {
         basis.standing.basis = Some(month.to_string());

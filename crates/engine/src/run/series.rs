@@ -8,7 +8,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use error::Code;
 use publication::dimension::Dimension;
-use publication::dimension::lists::MEMBERS_OF;
 use publication::grid::Grid;
 use publication::{ALL, Manifest, OTHER, Publication, Word};
 
@@ -32,8 +31,10 @@ pub(super) fn check(
         let manifest = publish::read_manifest(index.disk, &path, &digest)?;
         let mut now = lists.clone();
         // A new version of the site list starts a new series of sites, as a new edition would. Places and bands stay.
-        if manifest.site_list_version() != site_list_version {
-            let is_of_sites = |list: &Dimension| MEMBERS_OF.contains(list) || list.is_of_lists();
+        // The paired sites are those of each month, and a pair's people do not depend on the others.
+        let pairs_sites = plan.families.iter().any(planning::plan::Family::pairs_sites);
+        if pairs_sites || manifest.site_list_version() != site_list_version {
+            let is_of_sites = |list: &Dimension| list.is_of_sites() || list.is_of_lists();
             for list in Dimension::ALL.into_iter().filter(is_of_sites) {
                 now.remove(list.name());
             }

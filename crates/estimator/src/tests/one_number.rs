@@ -289,3 +289,22 @@ fn the_share_of_the_only_published_part_keeps_the_noise_of_that_part() {
         "{share:?}"
     );
 }
+
+publication::with_additions! {
+    #[test]
+    fn a_shared_audience_is_a_share_of_each_of_its_sites() {
+        let sites = ["a.example", "b.example"];
+        let people = |pair: &[String]| match (pair[0] == pair[1], pair[0] == sites[0]) {
+            (true, true) => 10_000.0,
+            (true, false) => 4_000.0,
+            (false, _) => 1_000.0,
+        };
+        let release = Release::new("web_cross_visit", "2026-10", "1-7");
+        let operator = Operator::of([release.with(&[(D::Site, &sites), (D::AlsoSite, &sites)], &[], people)]);
+        let shares = sites.map(|site| {
+            let others = Request::new(&crate::measure::SHARED_AUDIENCE).only(D::Site, [site]).by(D::AlsoSite);
+            operator.one(&others.in_form(crate::Form::Share)).value()
+        });
+        assert_eq!(shares, [Some(10.0), Some(25.0)]);
+    }
+}

@@ -5,11 +5,26 @@ use std::sync::Arc;
 
 use error::{Result, io_error};
 use publication::LogLack;
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 
 use super::{Mapping, wrong};
 use crate::record::characters::as_heading;
 use crate::record::rejection::Reason;
+
+/// What the records of a log are.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum LogKind {
+    /// Pages that somebody opened, and nothing that these loaded.
+    PageViews,
+    /// All connections of a phone.
+    Flows,
+    /// All names that a phone looked up. The size and duration of an answer say nothing about use.
+    Dns,
+}
+
+/// Months whose visits were timed by another rule are no trend with these.
+const TIMING_RULE: &str = "one site at a time";
 
 /// A public list of sites stored next to the mapping.
 #[derive(Clone, Debug, Deserialize)]
@@ -26,6 +41,8 @@ pub struct SitesFrom {
     pub matching: Match,
     /// The column with the brand of each site; a site is its own brand when absent.
     pub brand: Option<String>,
+    /// The column with the owner of each brand; a brand is its own owner when absent.
+    pub owner: Option<String>,
     /// The column with the category of each site; one category for all when absent.
     pub category: Option<String>,
     /// The tree that these categories belong to: `iab`, or a file next to the mapping.
@@ -155,6 +172,7 @@ impl Mapping {
     #[must_use]
     pub fn lacks(&self, what: LogLack) -> bool {
         match what {
+            LogLack::Bytes | LogLack::Durations if self.log == Some(LogKind::Dns) => true,
             LogLack::Bytes => !self.columns.contains_key("bytes"),
             LogLack::Durations => !self.columns.contains_key("duration_s"),
             LogLack::Seconds => self.resolution.is_some_and(|step| step.as_secs() > 1),
@@ -165,7 +183,7 @@ impl Mapping {
     /// The same mapping for a file with these columns, if one of them is that of `bytes_if_present`.
     #[must_use]
     pub fn with_present_bytes(&self, columns: &[String]) -> Option<Arc<Self>> {
-        let is_open = self.lacks(LogLack::Bytes) && !self.constants.contains_key("bytes");
+        let is_open = !self.columns.contains_key("bytes") && !self.constants.contains_key("bytes");
         let name = self.bytes_if_present.as_ref().filter(|_| is_open)?;
         // The files of a table may call a column otherwise than the table does.
         let [_, names_in_files] = &self.origin.beside;
@@ -182,18 +200,21 @@ impl Mapping {
         self.edited(name_bytes).ok()
     }
 
-    /// The digest of its floors and of its files of hosts; empty if it has neither.
+    /// The digest of its kind of log, its floors and its files of hosts, and of the rule for minutes.
     ///
     /// # Errors
     /// A fault when a file cannot be read.
     pub fn digest_of_visit_rules(&self) -> Result<String> {
-        let settings = |rules: &VisitRules| {
-            let floors = [rules.seconds_at_least, rules.bytes_at_least, rules.background_seconds];
-            serde_json::json!([rules.built_in_hosts, floors, rules.background_hours])
-                .to_string()
-                .into_bytes()
-        };
-        let mut all = settings(&self.visits);
+        let rules = &self.visits;
+        let floors = [rules.seconds_at_least, rules.bytes_at_least, rules.background_seconds];
+        let settings = serde_json::json!([
+            TIMING_RULE,
+            self.log,
+            rules.built_in_hosts,
+            floors,
+            rules.background_hours
+        ]);
+        let mut all = settings.to_string().into_bytes();
         for file in self
             .visits
             .third_party
@@ -204,8 +225,7 @@ impl Mapping {
             let path = self.file(file);
             all.extend(std::fs::read(&path).map_err(|cause| io_error("read", &path, &cause))?);
         }
-        let is_default = all == settings(&VisitRules::default());
-        Ok(if is_default { String::new() } else { blake3::hash(&all).to_hex().to_string() })
+        Ok(blake3::hash(&all).to_hex().to_string())
     }
 }
 

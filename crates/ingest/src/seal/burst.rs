@@ -1,7 +1,7 @@
 //! Decides which of one person's calls of a day were use, and which were made by another page, an app or the phone.
 //!
-//! (1) Erase sensitive sites, with all that they loaded. (2) A day of nothing but pages that people open is a log of page
-//! views, and each counts. (3) Any other day is cut into bursts, and only the calls to a burst's owners count.
+//! (1) Erase sensitive sites, with all that they loaded. (2) The day is cut into bursts, and only the calls to a burst's
+//! owners count. (3) In a log of page views, each page counts (`pages`). (4) Links that a browser looked up ahead do not.
 //!
 //! ```text
 //!  0.0 s  www.argos.co.uk       900 kB   entry: it opens the burst, and owns it
@@ -12,12 +12,14 @@
 //!
 //! Proof: burst.md. The rule in words: docs/web.md.
 
+mod pages;
+
 use std::ops::Range;
 
 use crate::web::call::{Call, Party, Role};
 
 /// Five seconds without a call end a burst.
-const QUIET_MS: u32 = 5_000;
+pub(super) const QUIET_MS: u32 = 5_000;
 
 /// A burst within ten seconds of the last is *late*: the same page may still be loading.
 const LATE_MS: u32 = 10_000;
@@ -38,6 +40,8 @@ const OWNER_BYTES: u64 = 3_000;
 #[derive(Default)]
 pub struct Attribution {
     parties: Vec<Traffic>,
+    /// The positions of the calls that are page views, each with whether it counts.
+    page_views: Vec<(usize, bool)>,
 }
 
 /// What one party has in a burst.
@@ -60,13 +64,21 @@ impl Attribution {
         if calls.iter().any(|call| call.role == Role::Sensitive) {
             erase_sensitive(calls);
         }
-        if are_pages(calls) {
-            keep_page_views(calls);
-            return;
+        pages::judge(calls, &mut self.page_views);
+        if self.page_views.len() < calls.len() {
+            self.keep_owners(calls);
         }
+        for &(position, counts) in &self.page_views {
+            calls[position].qualifies = counts;
+        }
+        pages::drop_prefetched(calls);
+    }
+
+    fn keep_owners(&mut self, calls: &mut [Call]) {
         let (mut next, mut last_end) = (0, None);
         while let Some(burst) = burst_from(calls, next) {
             next = burst.end;
+            let follows_hidden_page = follows_hidden_page(calls, burst.start);
             let burst = &mut calls[burst];
             let is_late = last_end.is_some_and(|end| burst[0].millisecond - end <= LATE_MS);
             last_end = burst.last().map(|call| call.millisecond);
@@ -74,7 +86,10 @@ impl Attribution {
                 continue;
             }
             self.weigh(burst);
-            self.find_owners(burst, is_late);
+            self.find_owners(burst, is_late || follows_hidden_page);
+            if follows_hidden_page && burst[0].bytes > 0 {
+                self.parties.retain(|traffic| traffic.weight >= HEAVY_BYTES);
+            }
             for call in burst.iter_mut().filter(|call| call.qualifies) {
                 call.qualifies = self.traffic(call.party).is_some_and(|own| own.is_owner);
             }
@@ -83,7 +98,7 @@ impl Attribution {
 
     fn weigh(&mut self, burst: &[Call]) {
         self.parties.clear();
-        self.parties.extend(burst.iter().filter(|call| call.role.has_party()).map(|call| {
+        self.parties.extend(distinct(burst).filter(|call| call.role.has_party()).map(|call| {
             Traffic {
                 party: call.party,
                 weight: weight(call),
@@ -112,7 +127,7 @@ impl Attribution {
         let opening = burst[0];
         let has_bytes = burst.iter().any(|call| call.role.has_party() && call.bytes > 0);
         let of_parties: u64 = self.parties.iter().map(|traffic| traffic.weight).sum();
-        let third_parties = burst.iter().filter(|call| call.role == Role::ThirdParty);
+        let third_parties = distinct(burst).filter(|call| call.role == Role::ThirdParty);
         let of_all = of_parties + third_parties.map(weight).sum::<u64>();
         let is_heavy = |own: &Traffic| has_bytes && own.weight >= HEAVY_BYTES;
         let has_a_fiftieth = |own: &Traffic| 50 * own.weight >= of_parties;
@@ -164,7 +179,7 @@ impl Attribution {
 /// Whether a burst needs no weighing, as most do not: no call could count, or only that of a heavy opener that outweighs all others.
 fn is_plain(burst: &[Call]) -> bool {
     let (opening, mut others) = (&burst[0], 0);
-    for call in &burst[1..] {
+    for call in distinct(burst).skip(1) {
         if call.qualifies {
             return false;
         }
@@ -172,6 +187,25 @@ fn is_plain(burst: &[Call]) -> bool {
     }
     !opening.qualifies
         || (opening.role <= Role::Own && weight(opening) >= HEAVY_BYTES.max(others + 1))
+}
+
+/// Each of equal calls once: a probe may write a connection once for each of its workers.
+fn distinct(calls: &[Call]) -> impl Iterator<Item = &Call> {
+    calls.chunk_by(PartialEq::eq).map(|equal| &equal[0])
+}
+
+/// Whether the call at a position may have been made by a page whose name the probe could not read.
+fn follows_hidden_page(calls: &[Call], position: usize) -> bool {
+    let instant = calls[position].millisecond;
+    let earlier =
+        calls[..position].iter().rev().take_while(|call| instant - call.millisecond <= QUIET_MS);
+    let at_once = calls[position..].iter().take_while(|call| call.millisecond == instant);
+    earlier.chain(at_once).filter(|call| call.role == Role::Unreadable).any(|call| {
+        match call.bytes {
+            0 => (1..=FOLLOWS_MS).contains(&(instant - call.millisecond)),
+            bytes => u64::from(bytes) >= HEAVY_BYTES,
+        }
+    })
 }
 
 fn weight(call: &Call) -> u64 {
@@ -206,25 +240,6 @@ fn are_pages(calls: &[Call]) -> bool {
     calls.iter().all(|call| {
         call.role.is_opened() || matches!(call.role, Role::Sensitive | Role::Unreadable)
     })
-}
-
-/// In a log of page views, only a much embedded host that looks embedded is no use.
-fn keep_page_views(calls: &mut [Call]) {
-    let mut last_page: Option<Call> = None;
-    for call in calls.iter_mut().filter(|call| call.role.is_opened()) {
-        let is_light = (1..HEAVY_BYTES).contains(&call.bytes.into());
-        let follows = last_page.filter(|page| page.party != call.party).is_some_and(|page| {
-            let after = call.millisecond - page.millisecond;
-            // Equal times may be rounded ones, and say nothing.
-            (1..=FOLLOWS_MS).contains(&after)
-                || (is_light && after <= QUIET_MS && call.bytes < page.bytes / 10)
-        });
-        if call.role != Role::Entry && (follows || (is_light && call.role == Role::PlatformDual)) {
-            call.qualifies = false;
-        } else {
-            last_page = Some(*call);
-        }
-    }
 }
 
 /// Removes each burst with a sensitive call, and the late bursts after it until somebody opens another page.

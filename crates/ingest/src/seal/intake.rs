@@ -223,7 +223,8 @@ impl Intake {
         let amount = |value: Option<i64>| {
             u32::try_from(value.unwrap_or_default().max(0)).unwrap_or(u32::MAX)
         };
-        let lasted = amount(seconds);
+        let is_dns = file.mapping.log == Some(crate::mapping::LogKind::Dns);
+        let [lasted, bytes] = if is_dns { [0; 2] } else { [seconds, bytes].map(amount) };
         match (site, host.role) {
             // A wrong row may come again.
             (Err(reason), _) if reason.waits() => {}
@@ -234,7 +235,8 @@ impl Intake {
                     millisecond: 1_000 * moment.second + amount(fraction),
                     party: host.party,
                     role,
-                    bytes: amount(bytes),
+                    bytes,
+                    log: file.mapping.log,
                     lasted,
                     qualifies: site.is_ok(),
                 };

@@ -1,13 +1,15 @@
 //! Visits: hits of one person at one site on one day, no more than half an hour apart.
 //!
-//! A visit lasts from its first hit to the end of its last, and 30 seconds more for reading where the last has no
-//! duration; minutes are rounded to the nearest, the hour is that of the start. Nothing crosses local midnight.
+//! A visit has the seconds of its hits (`attention`), and the hour of its start. Nothing crosses local midnight.
+//!
+//! Minutes are rounded with what the visits before left over. So three visits of 20 seconds have one minute together,
+//! where rounding each would give none or three.
 
-use reference::{VISIT_GAP_SECONDS, VISIT_TAIL_SECONDS};
+use reference::VISIT_GAP_SECONDS;
 use serde::{Deserialize, Serialize};
 
+use super::attention::Hit;
 use crate::record::calendar::Calendar;
-use crate::record::sort_key::Key;
 
 /// One visit as stored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -18,104 +20,77 @@ pub struct Visit {
     pub site: u32,
     /// Local hour of the start.
     pub hour: u8,
-    /// Whole minutes, at least one.
+    /// Whole minutes; a glance may have none.
     pub minutes: u16,
 }
 
-/// A visit that may continue.
-#[derive(Clone, Copy, Debug)]
-pub struct Session {
-    first: Key,
-    last: Key,
-    end: u32,
-    /// Whether the end is that of a hit without a duration.
-    is_open: bool,
-}
-
-impl Session {
-    /// A visit of one hit that lasted `lasted` seconds.
-    #[must_use]
-    pub const fn start(first: Key, lasted: u32) -> Self {
-        let end = first.second.saturating_add(lasted);
-        Self { first, last: first, end, is_open: lasted == 0 }
-    }
-
-    /// Extends the visit by a hit that belongs to it; `false` when it begins another visit.
-    pub fn extend(&mut self, hit: Key, lasted: u32) -> bool {
-        let same = Key { second: self.first.second, ..hit } == self.first;
-        if !same || hit.second > self.end.saturating_add(VISIT_GAP_SECONDS) {
-            return false;
+/// Appends the visits of one person's day, by site and time.
+pub(super) fn append_visits(
+    hits: &mut [Hit],
+    person: u32,
+    day: u8,
+    calendar: &Calendar,
+    visits: &mut Vec<Visit>,
+) {
+    // The second of the first hit is as good as a coin, so that a day of one glance is not always rounded down.
+    let mut left_over = hits.first().map_or(0, |first| (first.second + 30) % 60);
+    hits.sort_unstable_by_key(|hit| (hit.site, hit.second));
+    let mut hits = hits.iter().peekable();
+    while let Some(first) = hits.next() {
+        let (mut end, mut seconds) = (first.second + first.lasted, left_over + first.attention);
+        while let Some(hit) =
+            hits.next_if(|hit| hit.site == first.site && hit.second <= end + VISIT_GAP_SECONDS)
+        {
+            end = end.max(hit.second + hit.lasted);
+            seconds += hit.attention;
         }
-        self.last = hit;
-        let end = hit.second.saturating_add(lasted);
-        if end > self.end {
-            (self.end, self.is_open) = (end, lasted == 0);
-        }
-        true
-    }
-
-    /// Whether a hit is the last one again.
-    #[must_use]
-    pub fn is_last(&self, hit: Key) -> bool {
-        self.last == hit
-    }
-
-    /// The visit as stored.
-    #[must_use]
-    pub fn visit(&self, calendar: &Calendar) -> Visit {
-        let Key { day, person, what: site, second } = self.first;
-        let tail = if self.is_open { VISIT_TAIL_SECONDS } else { 0 };
-        let end = self.end.saturating_add(tail).min(calendar.seconds(day));
-        let minutes = (end.saturating_sub(second).saturating_add(30) / 60).max(1);
-        Visit {
+        left_over = seconds % 60;
+        let minutes = u16::try_from(seconds / 60).unwrap_or(u16::MAX);
+        visits.push(Visit {
             person,
-            site,
-            hour: calendar.hour(day, second),
-            minutes: u16::try_from(minutes).unwrap_or(u16::MAX),
-        }
+            site: first.site,
+            hour: calendar.hour(day, first.second),
+            minutes,
+        });
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::seal::attention::Attention;
     use jiff::tz::TimeZone;
 
-    /// Hits as (second, lasted) to visits as (hour, minutes).
-    fn check(hits: &[(u32, u32)], expected: &[(u8, u16)]) {
+    /// Hits as second, site and duration, to visits as (hour, minutes).
+    fn visits(records: &[[u32; 3]]) -> Vec<(u8, u16)> {
         let calendar = Calendar::new("2026-10".parse().unwrap(), &TimeZone::UTC).unwrap();
-        let mut visits = Vec::new();
-        let mut open: Option<Session> = None;
-        for &(second, lasted) in hits {
-            let hit = Key { day: 35, person: 7, what: 2, second };
-            if !open.as_mut().is_some_and(|it| it.extend(hit, lasted)) {
-                visits.extend(open.replace(Session::start(hit, lasted)));
-            }
-        }
-        visits.extend(open);
-        let visits = visits.iter().map(|it| it.visit(&calendar)).map(|it| (it.hour, it.minutes));
-        assert_eq!(visits.collect::<Vec<_>>(), expected, "{hits:?}");
+        let hits = records.iter().map(|&[second, site, lasted]| Hit {
+            second,
+            site,
+            lasted,
+            attention: 0,
+        });
+        let (mut hits, mut visits): (Vec<Hit>, _) = (hits.collect(), Vec::new());
+        Attention::default().share_out(&mut hits, 86_400);
+        append_visits(&mut hits, 7, 35, &calendar, &mut visits);
+        visits.iter().map(|visit| (visit.hour, visit.minutes)).collect()
     }
 
     #[test]
-    fn half_an_hour_of_silence_ends_a_visit() {
-        check(&[(3_600, 0)], &[(1, 1)]);
-        check(&[(3_600, 30)], &[(1, 1)]);
-        check(&[(3_600, 89)], &[(1, 1)]);
-        check(&[(3_600, 90)], &[(1, 2)]);
-        check(&[(3_600, 0), (5_400, 0)], &[(1, 31)]);
-        check(&[(3_600, 0), (5_401, 0)], &[(1, 1), (1, 1)]);
-        check(&[(3_600, 600), (5_900, 0)], &[(1, 39)]);
-        check(&[(3_600, 600), (3_700, 0)], &[(1, 10)]);
-        check(&[(86_399, u32::MAX)], &[(23, 1)]);
+    fn half_an_hour_of_silence_ends_a_visit_and_a_shorter_one_adds_no_minutes() {
+        assert_eq!(visits(&[[3_600, 2, 89]]), [(1, 1)]);
+        assert_eq!(visits(&[[3_600, 2, 90]]), [(1, 2)]);
+        assert_eq!(visits(&[[3_600, 2, 60], [5_460, 2, 60]]), [(1, 2)]);
+        assert_eq!(visits(&[[3_600, 2, 60], [5_461, 2, 60]]), [(1, 1), (1, 1)]);
+        assert_eq!(visits(&[[3_600, 2, 600], [3_700, 2, 0]]), [(1, 10)]);
     }
 
     #[test]
-    fn minutes_are_as_long_on_average_as_what_was_sent() {
-        let calendar = Calendar::new("2026-10".parse().unwrap(), &TimeZone::UTC).unwrap();
-        let first = Key { day: 35, person: 7, what: 2, second: 0 };
-        let minutes = |lasted| u32::from(Session::start(first, lasted).visit(&calendar).minutes);
-        let (sum, sent) = ((30..1_830).map(minutes).sum::<u32>(), (30..1_830).sum::<u32>() / 60);
-        assert!(sum.abs_diff(sent) <= 18, "a hundredth of a minute each: {sum} of {sent}");
+    fn glances_have_their_true_minutes_together_and_on_average() {
+        let minutes =
+            |records: &[[u32; 3]]| visits(records).iter().map(|(_, minutes)| minutes).sum::<u16>();
+        let glances: Vec<[u32; 3]> = (0..60).map(|site| [10 * site, site, 10]).collect();
+        assert_eq!(minutes(&glances), 10);
+        assert_eq!((0..60).map(|second| minutes(&[[second, 2, 10]])).sum::<u16>(), 10);
     }
 }

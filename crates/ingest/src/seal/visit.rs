@@ -8,11 +8,12 @@ use arrow::datatypes::DataType;
 use reference::SiteList;
 
 use super::SealedRows;
+use super::attention::{Attention, Hit, settle_durations};
 use super::burst::Attribution;
 use super::day::DayTable;
-use super::session::{Session, Visit};
+use super::session::{Visit, append_visits};
 use crate::record::calendar::Calendar;
-use crate::record::sort_key::{Key, Row, TAGS_MAX, person_of};
+use crate::record::sort_key::{Key, Row, person_of};
 use crate::web::call::{Call, Role};
 use error::Result;
 use vault::table::column;
@@ -72,7 +73,7 @@ impl DayTable for VisitTable {
 struct Decided {
     attribution: Attribution,
     calls: Vec<Call>,
-    /// The records of visits, and rows that were decided before, by site and time.
+    /// The records of visits, and rows that were decided before.
     rows: Vec<Row>,
 }
 
@@ -89,6 +90,7 @@ impl Decided {
         }
         out.not_used += self.calls.iter().map(|call| u64::from(call.qualifies)).sum::<u64>();
         self.attribution.decide(&mut self.calls);
+        settle_durations(&mut self.calls);
         let (day, mut others) = (Key::unpack(own[0].key), Records::default());
         for call in &self.calls {
             if call.qualifies {
@@ -101,7 +103,6 @@ impl Decided {
                 others.readable += 1;
             }
         }
-        self.rows.sort_unstable();
         others
     }
 }
@@ -123,27 +124,28 @@ pub(super) fn hold(rows: &[Row], out: &mut SealedRows) {
 pub(super) fn seal(rows: &[Row], (calendar, sites): (&Calendar, &SiteList), out: &mut SealedRows) {
     let date =
         calendar.date(out.day).filter(|_| !sites.changes().is_empty()).map(|it| it.to_string());
-    let mut decided = Decided::default();
+    let (mut decided, mut attention, mut hits) =
+        (Decided::default(), Attention::default(), Vec::new());
     for own in rows.chunk_by(|one, other| person_of(one.key) == person_of(other.key)) {
-        // The visits that may continue, by the high bits of their sites: records of such sites come mixed.
-        let mut open: [Option<Session>; 4] = [None; 4];
         // The records that begin no visit.
         let (mut others, first) = (decided.take(own, out), out.visits.len());
+        hits.clear();
         for row in &decided.rows {
-            let (hit, lasted) = Key::unpack_hit(row.key, row.beside);
-            if let Some(more) = Records::of_row(hit.what, sites.number_count()) {
-                others = others.and(more);
-                continue;
-            }
-            let open = &mut open[usize::try_from(hit.what / TAGS_MAX).unwrap_or_default() % 4];
-            out.dropped.duplicates += u64::from(open.is_some_and(|it| it.is_last(hit)));
-            if open.as_mut().is_some_and(|it| it.extend(hit, lasted)) {
-                others.readable += 1;
-            } else if let Some(ended) = open.replace(Session::start(hit, lasted)) {
-                out.visits.push(ended.visit(calendar));
+            let (Key { what: site, second, .. }, lasted) = Key::unpack_hit(row.key, row.beside);
+            match Records::of_row(site, sites.number_count()) {
+                Some(more) => others = others.and(more),
+                None => hits.push(Hit { second, site, lasted, attention: 0 }),
             }
         }
-        out.visits.extend(open.into_iter().flatten().map(|it| it.visit(calendar)));
+        let (person, records) = (person_of(own[0].key), hits.len());
+        hits.sort_unstable_by_key(|hit| (hit.second, hit.site, std::cmp::Reverse(hit.lasted)));
+        hits.dedup_by_key(|hit| (hit.second, hit.site));
+        out.dropped.duplicates += u64::try_from(records - hits.len()).unwrap_or_default();
+        attention.share_out(&mut hits, calendar.seconds(out.day));
+        append_visits(&mut hits, person, out.day, calendar, &mut out.visits);
+        let later_records = records - (out.visits.len() - first);
+        others = others
+            .and(Records { readable: later_records.try_into().unwrap_or_default(), unreadable: 0 });
         let visits = &mut out.visits[first..];
         if let Some(date) = &date {
             for it in visits.iter_mut() {
@@ -151,7 +153,6 @@ pub(super) fn seal(rows: &[Row], (calendar, sites): (&Calendar, &SiteList), out:
             }
         }
         visits.sort_by_key(|it| it.site);
-        let person = person_of(own[0].key);
         out.visits.extend(others.numbers().map(|site| Visit {
             person,
             site,

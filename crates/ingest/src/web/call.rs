@@ -1,12 +1,16 @@
 //! A web record while it is sorted by time, before its burst decides whether it belongs to a visit.
 //!
 //! As a [`Row`]: the key is `day:6 person:27 millisecond:27 role:4`, the payload `size:15 lasted:17`, and the activity
-//! `1 qualifies:1 party:30`. Rows that are decided have no activity. Only these are ever stored.
+//! `1 qualifies:1 log:2 party:28`. Rows that are decided have no activity. Only these are ever stored.
 
+use crate::mapping::LogKind;
 use crate::record::sort_key::{Key, Row, SECONDS_MAX};
 
 const IS_CALL: u32 = 1 << 31;
 const QUALIFIES: u32 = 1 << 30;
+const LOG_UNIT: u32 = 1 << 28;
+const LOGS: [Option<LogKind>; 4] =
+    [None, Some(LogKind::PageViews), Some(LogKind::Flows), Some(LogKind::Dns)];
 
 /// The numbers of listed sites lie below it.
 const FIRST_UNLISTED: u32 = 1 << 16;
@@ -97,6 +101,8 @@ pub struct Call {
     pub lasted: u32,
     /// Whether its site is listed, and it reaches the mapping's floors.
     pub qualifies: bool,
+    /// What its mapping says that the log is.
+    pub log: Option<LogKind>,
 }
 
 impl Call {
@@ -107,11 +113,12 @@ impl Call {
         let order = u64::from(self.millisecond) << 4 | self.role as u64;
         // Rounding down keeps each threshold exact; a known size never becomes an unknown one.
         let steps = (self.bytes / STEP_BYTES).clamp(u32::from(self.bytes > 0), STEPS_MAX);
+        let log: u32 = LOGS.iter().take_while(|log| **log != self.log).map(|_| LOG_UNIT).sum();
         Row {
             key: Key { day, person, what: 0, second: 0 }.pack() | order,
             // Of two calls with the same instant and role, the larger comes first.
             beside: (STEPS_MAX - steps) * SECONDS_MAX + self.lasted.min(SECONDS_MAX - 1),
-            activity: IS_CALL | if self.qualifies { QUALIFIES } else { 0 } | self.party.0,
+            activity: IS_CALL | if self.qualifies { QUALIFIES } else { 0 } | log | self.party.0,
         }
     }
 
@@ -123,7 +130,8 @@ impl Call {
         }
         Some(Self {
             millisecond: u32::try_from((row.key % (1 << 31)) >> 4).ok()?,
-            party: Party(row.activity % QUALIFIES),
+            party: Party(row.activity % LOG_UNIT),
+            log: *LOGS.get(usize::try_from(row.activity % QUALIFIES / LOG_UNIT).ok()?)?,
             role: *Role::ALL.get(usize::try_from(row.key % 16).ok()?)?,
             bytes: (STEPS_MAX - row.beside / SECONDS_MAX) * STEP_BYTES,
             lasted: row.beside % SECONDS_MAX,
@@ -148,6 +156,7 @@ mod tests {
                 bytes,
                 lasted: 90_000,
                 qualifies: bytes == 0,
+                log: (bytes > 0).then_some(LogKind::Dns),
             };
             let row = call.pack(62, 6);
             assert_eq!(

@@ -89,7 +89,10 @@ impl<'list> SiteFinder<'list> {
         }
         let entry =
             |name: &str| self.positions.get(name).copied().map(Ok).or_else(|| hosts.get(name));
-        let found = domains.iter().find_map(|name| Some((*name, entry(name)?)));
+        let covers = |name: &&&str| {
+            hosts.roles().is_none_or(|roles| !roles.is_registered_under(&host, name))
+        };
+        let found = domains.iter().filter(covers).find_map(|name| Some((*name, entry(name)?)));
         let Some((domain, site)) = found else {
             let domain = psl::domain_str(&host).ok_or(Reason::BadHost)?;
             let role = hosts.roles().map(|roles| roles.of_unlisted(&host, domain));
@@ -221,6 +224,8 @@ mod tests {
             &["a.b.c.bbc.co.uk", "192.0.2.7.bbc.co.uk", "\u{ff42}bc\u{3002}co.uk"],
             Ok("bbc.co.uk"),
         );
+        check(&["www.gov.uk", "www.tax.service.gov.uk"], Ok("gov.uk"));
+        check(&["www.leeds.gov.uk", "www.met.police.uk"], Err(UnlistedSite));
         check(&["x.com", "API.X.COM."], Ok("twitter.com"));
         check(&["rr1---sn-abc.googlevideo.com", "youtubei.googleapis.com"], Ok("youtube.com"));
         // The first has a Cyrillic letter, and the second is its punycode.
@@ -255,6 +260,14 @@ mod tests {
             let expected = if site.sensitive { Err(Reason::SensitiveSite) } else { Ok(number) };
             let host = format!("www.{}", site.domain);
             assert_eq!(finder.find(Some(&host)).site, expected, "{host}");
+            let suffix = psl::suffix(site.domain.as_bytes()).unwrap();
+            if !site.sensitive
+                && suffix.typ() == Some(psl::Type::Icann)
+                && suffix.as_bytes() == site.domain.as_bytes()
+            {
+                let other = format!("another-body.{}", site.domain);
+                assert_eq!(finder.find(Some(&other)).site, Err(Reason::UnlistedSite), "{other}");
+            }
         }
     }
 }

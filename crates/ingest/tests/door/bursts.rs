@@ -160,3 +160,97 @@ fn rows_that_wait_for_their_day_are_decided_before_they_are_stored() {
     assert_eq!(report.rows_held["visit"], 2);
     assert_eq!(report.rows["web"].dropped["not_used"], 3);
 }
+
+#[test]
+fn duplicates_links_and_the_pixels_of_a_hidden_page_make_no_audience() {
+    let keeping_in_touch =
+        [PUSH, (0, "gql.reddit.com", 2), (60_000, "www.google.com", 9)].repeat(10);
+    let hidden_page = [(0, "-", 900), (900, "www.facebook.com", 5), (950, "alb.reddit.com", 5)];
+    let after_it = [PUSH, (0, "-", 900), (3_000, "www.tesco.com", 900)];
+    check(
+        Log::WithBytes,
+        &[
+            (&keeping_in_touch, ""),
+            (&hidden_page, ""),
+            (&hidden_page[..2], ""),
+            (&after_it, "tesco.com"),
+        ],
+    );
+    let links =
+        ["www.theguardian.com", "www.argos.co.uk", "www.tesco.com"].map(|host| (7_000, host, 0));
+    let with_its_files = [&links[..], &[(7_000, "assets.theguardian.com", 0)]].concat();
+    let page_first = [&links[..], &[(6_800, "www.currys.co.uk", 0)]].concat();
+    check(
+        Log::WithoutBytes,
+        &[(&links, ""), (&with_its_files, "theguardian.com"), (&page_first, "currys.co.uk")],
+    );
+}
+
+#[test]
+fn a_few_odd_hosts_leave_a_log_of_page_views_what_it_is() {
+    let pages = (0..8).map(|page| {
+        (61_000 * page, if page < 4 { "www.google.com" } else { "www.facebook.com" }, 0)
+    });
+    let day: Vec<Record> = pages
+        .chain([(900_000, "webmail.example.org", 0), (990_000, "ad.doubleclick.net", 0)])
+        .collect();
+    check(Log::WithoutBytes, &[(&day, "facebook.com google.com")]);
+}
+
+#[test]
+fn the_mapping_says_what_a_log_is() {
+    let day = [
+        (0, "www.argos.co.uk", 1),
+        (1_500, "www.facebook.com", 1),
+        (600_000, "www.google.com", 900),
+    ];
+    for (log, expected) in [
+        ("page_views", "argos.co.uk facebook.com google.com"),
+        ("flows", "google.com"),
+        ("dns", "argos.co.uk"),
+    ] {
+        let world = delivered(&[&day], Log::WithBytes);
+        world.map("web", "# log = \"flows\"", &format!("log = \"{log}\""));
+        world.ingest_as("2026-10", Some("2026-10-02..2026-10-02")).unwrap();
+        let list = world.snapshot().sites;
+        let mut sites: Vec<&str> = world
+            .visits()
+            .iter()
+            .map(|(_, _, site, ..)| &*list.site(*site).unwrap().domain)
+            .collect();
+        sites.sort_unstable();
+        assert_eq!(sites.join(" "), expected, "{log}");
+    }
+}
+
+#[test]
+fn the_kind_of_a_log_is_proposed_from_its_hosts_and_columns() {
+    let world = World::new();
+    for (other_host, column, value, expected) in [
+        ("webmail.example.org", "bytes", "9000", "page_views"),
+        ("stats.g.doubleclick.net", "bytes", "9000", "flows"),
+        ("www.tesco.com", "type", "AAAA", "dns"),
+    ] {
+        let hosts = ["www.bbc.co.uk", other_host].into_iter().cycle();
+        let rows = (10..90)
+            .zip(hosts)
+            .map(|(row, host)| format!("test-00000{},17909316{row}123,{host},{value}", row % 9));
+        let file = world.write(
+            "log.csv",
+            &format!("subscriber_id,time,host,{column}"),
+            &rows.collect::<Vec<_>>(),
+        );
+        let text = ingest::infer(&[file], &world.instance.zone()).unwrap().remove(0).text;
+        assert!(text.contains(&format!("\nlog = \"{expected}\"")), "{text}");
+    }
+}
+
+#[test]
+fn time_at_an_unlisted_page_is_nobodys() {
+    // Each record claims 20 seconds, and is left after 10.
+    let turns = (0..60).map(|turn| {
+        (10_000 * turn, if turn % 2 == 0 { "www.bbc.co.uk" } else { "www.unlisted.org" }, 900)
+    });
+    let visits = loaded(&[&turns.collect::<Vec<_>>()], Log::WithBytes).visits();
+    assert_eq!(visits.iter().map(|(.., minutes)| *minutes).collect::<Vec<_>>(), [5]);
+}

@@ -96,7 +96,7 @@ impl Joint {
     }
 }
 
-/// The group of each stored length. A row has one minute at least, as in sums.
+/// The group of each stored length. A glance counts as one minute.
 fn groups_of_lengths(partition: &Partition) -> Vec<u32> {
     let groups: Vec<(u32, Ranges)> = (0..).zip(partition.groups.iter().map(Ranges::read)).collect();
     let group = |minutes: u32| groups.iter().find(|(_, lengths)| lengths.contains(minutes.max(1)));

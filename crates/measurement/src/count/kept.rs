@@ -191,6 +191,12 @@ impl Gatherer {
                 let weighed = |at: usize, row: u64| amount(row, measure) * waiting.weights[at];
                 rows.for_each(|(at, row, entry)| totals[entry] += weighed(at, row));
                 round_weighted(totals, &kept.entries, &waiting.people);
+            } else if measure == Measure::Minutes {
+                rows.for_each(|(_, row, entry)| totals[entry] += super::row_map::minutes(row));
+                // The quorum of a sum needs a unit of everybody in its cell.
+                for total in totals {
+                    *total = (*total).max(1);
+                }
             } else {
                 rows.for_each(|(_, row, entry)| totals[entry] += amount(row, measure));
             }

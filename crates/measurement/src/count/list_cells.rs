@@ -1,4 +1,4 @@
-//! From one person's visits to the cells of named lists: combinations, days, months to date and numbers of visits.
+//! From one person's visits to pairs of sites, or to the cells of named lists: combinations, days, months to date and numbers of visits.
 //!
 //! Guarantee: the cells depend on this person's visits, the public lists and the loaded days, and on nothing else.
 //! Proof: tally.md. Source: products §12.
@@ -12,7 +12,7 @@ use publication::dimension::{Dimension, NOWHERE};
 use serde::{Deserialize, Serialize};
 
 use super::row_map::{OTHER_DAY, numbered, part};
-use planning::plan::PrivatePlan;
+use planning::plan::{Family, PrivatePlan};
 
 /// Finds the cells of one person after another; its lists are only room, and are emptied for each.
 #[derive(Clone, Serialize, Deserialize)]
@@ -20,6 +20,8 @@ pub struct ListCells {
     lists: Lists,
     /// The position of each site number on the site list.
     listed: Vec<u32>,
+    /// How many sites that list has.
+    sites: usize,
     /// The rows of each family.
     families: Vec<Vec<Dimension>>,
     /// The positions of the loaded days, and how many days the period has.
@@ -40,14 +42,15 @@ struct Use {
 }
 
 impl ListCells {
-    /// Ready for a plan and its loaded days; `None` if the plan has no named list.
+    /// Ready for a plan and its loaded days; `None` if the plan has no named list and pairs no sites.
     #[must_use]
     pub fn of(plan: &PrivatePlan, loaded: &BTreeSet<Date>) -> Option<Self> {
         let lists = plan.codes.named();
         let days = plan.period.days().enumerate().filter(|it| loaded.contains(&it.1));
-        (!lists.all().is_empty()).then(|| Self {
+        (!lists.all().is_empty() || plan.families.iter().any(Family::pairs_sites)).then(|| Self {
             lists: lists.clone(),
             listed: plan.codes.list(Dimension::Site).positions().to_vec(),
+            sites: plan.codes.list(Dimension::Site).labels().len(),
             families: plan.families.iter().map(|it| it.rows.clone()).collect(),
             days: (days.map(|it| it.0).collect(), plan.period.days().count()),
             uses: vec![Use::default(); lists.all().len() + 1],
@@ -58,6 +61,8 @@ impl ListCells {
     /// The numbered rows of a person with these visits in detail.
     pub fn rows(&mut self, visits: &[u64]) -> &[u64] {
         self.gather(visits);
+        let bit = |visit: &u64| 1_u64.unbounded_shl(self.listed[part(*visit, Dimension::Site)]);
+        let first_sites = self.rows.iter().map(bit).fold(0, |all, site| all | site);
         self.rows.clear();
         let (loaded, days) = &self.days;
         for (family, rows) in (0..).zip(&self.families) {
@@ -66,6 +71,13 @@ impl ListCells {
                 match rows[..] {
                     [Dimension::Combination] => {
                         self.rows.push(row(combination(&self.lists, list, own.members)));
+                    }
+                    // Each pair once, the earlier site first: both orders would double a person's cells.
+                    [_, key] if key.is_second_site() => {
+                        for first in positions(first_sites) {
+                            let later = positions(first_sites >> first << first);
+                            self.rows.extend(later.map(|second| row(first * self.sites + second)));
+                        }
                     }
                     [_, Dimension::VisitsAtLeast] => {
                         let reached =
@@ -108,6 +120,12 @@ impl ListCells {
             });
         }
     }
+}
+
+/// The positions of the set bits, ascending.
+fn positions(bits: u64) -> impl Iterator<Item = usize> {
+    let rests = std::iter::successors(Some(bits), |rest| Some(rest & rest.wrapping_sub(1)));
+    rests.take_while(|rest| *rest != 0).filter_map(|rest| rest.trailing_zeros().try_into().ok())
 }
 
 /// The cell of some members of a list; the one after the last list's is that of any site.

@@ -189,6 +189,12 @@ pub fn amount(row: u64, measure: Measure) -> u64 {
     }
 }
 
+/// The minutes of a packed visit or stay. A glance at a site may have none, or many glances would outlast the clock.
+#[inline]
+pub fn minutes(row: u64) -> u64 {
+    row & u64::from(AMOUNT_MAX)
+}
+
 /// Whether the rows of a plan are read in detail.
 #[must_use]
 pub fn in_detail(plan: &PrivatePlan) -> bool {

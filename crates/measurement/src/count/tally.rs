@@ -28,7 +28,7 @@ use super::kept::{Gatherer, Kept, Waiting};
 use super::marginal::{MarginalSpec, Owners};
 use super::person::Person;
 use super::pooled_cells::PooledCells;
-use super::row_map::{RowMap, amount};
+use super::row_map::{RowMap, minutes};
 use super::terms::Term;
 use super::weighting::{Constants, Weighting};
 
@@ -132,7 +132,8 @@ impl TallySpec {
         let found = match total {
             PersonTotal::Rows => passed.count().try_into(),
             PersonTotal::Minutes => {
-                passed.map(|(row, _)| amount(row, Measure::Minutes)).sum::<u64>().try_into()
+                let total = passed.map(|(row, _)| minutes(row)).reduce(|sum, more| sum + more);
+                total.map_or(0, |total| total.max(1)).try_into()
             }
             PersonTotal::Distinct(_) => {
                 passed.map(|(_, cell)| cell).collect::<BTreeSet<_>>().len().try_into()

@@ -17,10 +17,16 @@ use planning::plan::PrivatePlan;
 pub(super) struct NearDuplicates<'all>(pub(super) &'all Drawn<'all>);
 
 impl Guard for NearDuplicates<'_> {
-    /// The shown cells of such brands, categories and authorities, in every table that has them.
+    /// The shown cells of such brands, owners, categories and authorities, in every table that has them.
     fn at_once(&self) -> Vec<CellId> {
         let levels = [(Site, Brand), (Site, Category), (Brand, Category), (PresentIn, PresentLad)];
-        let cells = levels.into_iter().flat_map(|it| self.of_level(it).unwrap_or_default());
+        let of_owners = Dimension::OWNER
+            .into_iter()
+            .flat_map(|owner| [(Site, owner), (Brand, owner), (owner, Category)]);
+        let cells = levels
+            .into_iter()
+            .chain(of_owners)
+            .flat_map(|it| self.of_level(it).unwrap_or_default());
         cells.filter(|it| !self.0.judge.is_noisy([*it], [])).collect()
     }
 }

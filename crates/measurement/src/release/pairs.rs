@@ -1,4 +1,4 @@
-//! The guard of cross-visits: the people of two places are published only if each place keeps a quorum without them.
+//! The guard of cross-visits: the people of two places, or sites, are published only if each keeps a quorum without them.
 //!
 //! A place that is paired with itself has all of its people. Its people less those of two of its pairs, plus those of the pair of the
 //! other two places, are a group too, and must hold a quorum.
@@ -17,7 +17,11 @@ impl Guard for Pairs<'_> {
     /// The shown pairs of different places that fail the guard against either place, or in a triangle.
     fn at_once(&self) -> Vec<CellId> {
         let (drawn, index) = (self.0, self.0.index);
-        let tables = index.tables.iter().enumerate().filter(|_| index.plan.view == View::Pair);
+        let tables = index
+            .tables
+            .iter()
+            .enumerate()
+            .filter(|(_, (family, _))| index.plan.view == View::Pair || family.pairs_sites());
         let hidden = tables.flat_map(|(at, (family, _))| {
             let places = index.plan.cells_of(&family.rows).isqrt().max(1);
             let pair = |one: u64, other: u64| index.cell(at, one * places + other);
@@ -72,8 +76,6 @@ fn with_triangles(
 
 #[cfg(test)]
 mod tests {
-    use publication::dimension::Dimension::PresentLad;
-
     use super::*;
     use crate::release::Table;
     use crate::release::cell_index::CellIndex;
@@ -82,14 +84,23 @@ mod tests {
 
     /// The cells that go of a table of three places; σ = 10, so the margin of two draws is 92.
     fn hidden(people: [u64; 9]) -> Vec<u64> {
-        let plan = plans(&["BL", "OL"]).into_iter().find(|it| it.view == View::Pair).unwrap();
+        let mut plans = plans(&["BL", "OL"]);
+        plans.retain(|plan| plan.view == View::Pair || plan.families[0].pairs_sites());
+        assert_eq!(plans.len(), 1 + publication::dimension::Dimension::ALSO_SITE.iter().count());
+        let mut found: Vec<_> = plans.iter().map(|plan| hidden_in(plan, people)).collect();
+        found.dedup();
+        assert_eq!(found.len(), 1, "sites are guarded as places are");
+        found.remove(0)
+    }
+
+    fn hidden_in(plan: &planning::plan::PrivatePlan, people: [u64; 9]) -> Vec<u64> {
         let cost =
             privacy::Budget { rho: "0.005".parse().unwrap(), delta: "1e-12".parse().unwrap() };
         let mechanism = Mechanism::new(plan.floor, privacy::CellLimit::ONE, cost, None).unwrap();
-        let places = plan.cells_of(&[PresentLad]);
+        let places = plan.cells_of(&plan.families[0].rows[..1]);
         let cells = (0..).zip(people).map(|(at, it)| (at / 3 * places + at % 3, it));
         let tables = [Table::drawn(mechanism, cells.filter(|it| it.1 > 0).collect())];
-        let index = CellIndex::new(&plan);
+        let index = CellIndex::new(plan);
         let hidden = Pairs(&Drawn::new(&index, &tables, None)).at_once().into_iter();
         hidden.map(|it| index.place(it).1).map(|it| it / places * 3 + it % places).collect()
     }

@@ -6,11 +6,26 @@
 
 use super::Table;
 use super::cell_index::CellIndex;
-use planning::plan::untied;
+use planning::plan::{Subtraction, untied};
+
+/// With so much noise, crossing sums are left alone, and so cost no other table its cells. The audit still reviews them.
+const NOISY_FLOORS: f64 = 1.8;
 
 /// Whether each table is kept in the lattice; non-nested tables are not.
 pub(super) fn kept(index: &CellIndex<'_>, tables: &[Table]) -> Vec<bool> {
     let mut kept: Vec<bool> = index.tables.iter().map(|it| !it.0.is_non_nested(it.1)).collect();
+    let is_noisy = |table: &Table| {
+        let sigma = table.mechanism.ordinary().variance.to_f64().sqrt();
+        sigma >= NOISY_FLOORS * f64::from(index.plan.floor.people())
+    };
+    // A long list of sites always has more small ones than large ones.
+    let mut on_rows = tables.iter().zip(&index.tables).filter(|(_, (_, table))| table.rows);
+    if index.plan.view.is_of_web()
+        && index.plan.rules.subtraction == Subtraction::RangeOrNoise
+        && on_rows.all(|(table, _)| is_noisy(table))
+    {
+        return kept;
+    }
     while let Some(fewer) = without_sparsest(index, tables, &kept, |shown, all| 2 * shown < all) {
         kept = fewer;
     }

@@ -112,7 +112,8 @@ fn laid_out(released: &Released, lists_hidden: bool) -> Sheet {
         rows.extend(others.map(|it| Row { sums: vec![None; measures.len()].into(), ..it }));
     }
     let has_base = |it: &Family| !it.rows.is_empty() && it.marginals.iter().any(|it| !it.rows);
-    let is_of_sites = plan.view == View::Visit && plan.codes.named().all().is_empty();
+    let is_of_sites = plan.view == View::Visit
+        && !plan.families.iter().flat_map(|family| &family.rows).any(|key| key.is_of_lists());
     let shares = !question && (is_of_sites || plan.families.iter().any(has_base));
     let bias = plan.marginals().any(|(_, it)| it.weights.is_some());
     let mut sheet = Sheet {

@@ -246,6 +246,13 @@ impl Family {
         table.weights.is_some() && !self.is_on_rows(table) && self.marginals.iter().any(is_whole)
     }
 
+    /// Whether its rows are pairs of sites.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn pairs_sites(&self) -> bool {
+        self.rows.iter().any(|key| key.is_second_site())
+    }
+
     /// The service that it sums, if it is of activity: only rows of that service are in its cells.
     #[must_use]
     pub fn service(&self) -> Option<Measure> {

@@ -8,7 +8,7 @@ use serde::Deserialize;
 
 use super::ProductPolicy;
 use super::margins::whole;
-use crate::plan::{Family, untied};
+use crate::plan::{Family, Marginal, untied};
 
 /// How much a product matters beside others: 0.1 to 100.
 #[derive(Clone, Copy, Debug, PartialEq, Deserialize)]
@@ -49,6 +49,8 @@ pub(super) struct Limits {
     pub noise_at_least: Option<u32>,
     /// It goes with the last table that divides it.
     pub for_shares: bool,
+    /// It may give way although its product keeps its tables.
+    pub optional: bool,
     /// It keeps the noise that protects subtractions, where its cells can bear that.
     pub noisy_if_large: bool,
     /// How much it matters within its product.
@@ -132,14 +134,25 @@ impl Claim {
         // A table that was put beside another would only be put there again.
         let is_beside =
             self.coarser.iter().any(|coarser| !coarser.replaces && has(&coarser.family));
-        if is_beside || !table.rows || family.marginals.iter().any(|it| family.contains(table, it))
+        let is_kept = self.keeps_tables && !self.limits.get(name)?.optional;
+        if is_kept
+            || is_beside
+            || !table.rows
+            || family.marginals.iter().any(|it| family.contains(table, it))
         {
             return None;
         }
-        // Its base goes with it.
-        let kept: Vec<bool> = family.marginals.iter().map(|it| it.by != table.by).collect();
+        // All families have the same bases, so these go with the last table that has their groups.
+        let mut tables = own.families.iter().flat_map(|family| &family.marginals);
+        let keeps_base = self.keeps_tables
+            && tables.any(|other| other.rows && other.by == table.by && other.name != name);
         let mut families = own.families.clone();
-        families[at] = family.only(&kept);
+        for (position, family) in families.iter_mut().enumerate() {
+            let loses_base = !keeps_base && (self.keeps_tables || position == at);
+            let stays =
+                |other: &Marginal| other.name != name && !(loses_base && other.by == table.by);
+            *family = family.only(&family.marginals.iter().map(stays).collect::<Vec<_>>());
+        }
         let left = families[at].marginals.iter().filter(|it| it.rows).map(|it| it.name.clone());
         let mut gone: Vec<String> = left.collect();
         if gone.iter().all(|it| self.limits.get(it).is_some_and(|it| it.for_shares)) {

@@ -202,6 +202,9 @@ struct TablePart {
     /// Whether it is measured only while a table divides it.
     #[serde(default)]
     for_shares: bool,
+    /// Whether it may give way in a product that keeps its other tables.
+    #[serde(default)]
+    optional: bool,
     /// Whether it keeps enough noise to protect subtractions, where its cells are large enough to bear that.
     #[serde(default)]
     noisy_if_large: bool,
@@ -454,7 +457,7 @@ impl FamilyPart {
     }
 
     fn quality(&self, product: &Product) -> Option<Quality> {
-        let is_visible = self.rows == [Dimension::Site] && !product.sums_visits();
+        let is_visible = self.rows == [Dimension::Site] && product.properties().gives_visibility;
         Some(Quality::of_price(self.quality_rho?, self.delta?, (!self.rows.is_empty(), is_visible)))
     }
 

@@ -5,7 +5,7 @@ use std::path::Path;
 
 use error::{Code, nearest};
 use privacy::CellLimit;
-use publication::dimension::lists::{COMBINED_MAX, MEMBERS_MAX, MEMBERS_OF, NamedList};
+use publication::dimension::lists::{COMBINED_MAX, MEMBERS_MAX, NamedList};
 use publication::dimension::{Codes, Dimension};
 use publication::{ALL, ANY, Days, OTHER};
 
@@ -30,7 +30,8 @@ pub(super) fn read(
             .allowed(allowed))
     };
     let rows = || families.iter().flat_map(|it| &it.rows);
-    let (number, needs_lists) = (stated.len(), rows().any(|it| it.is_of_lists()));
+    let (number, needs_lists) =
+        (stated.len(), rows().any(|key| key.is_of_lists() && !key.is_second_site()));
     if needs_lists == stated.is_empty() || number > LISTS_MAX {
         let allowed = format!("1 to {LISTS_MAX} in web_reach and web_overlap; none elsewhere");
         return wrong(format!("the file names {number} lists"), allowed);
@@ -81,7 +82,7 @@ fn check_tables(families: &[Family], path: &Path) -> Result<()> {
 /// `P06` in that case.
 pub(super) fn check_known(product: &str, codes: &Codes) -> Result<()> {
     let Some((list, member)) = codes.named().unknown() else { return Ok(()) };
-    let known = MEMBERS_OF.iter().flat_map(|it| codes.list(*it).labels());
+    let known = Dimension::of_sites().flat_map(|key| codes.list(key).labels());
     let known: Vec<&str> = known.map(String::as_str).collect();
     let guess = nearest(member, &known).map(|it| format!("; did you mean `{it}`?"));
     Err(Error::policy(Code::P06, format!("`{member}` is not on the site list, or is sensitive"))
@@ -125,7 +126,7 @@ pub(super) fn check_apart(product: &str, families: &[Family], codes: &Codes) -> 
 
 /// The most cells that one person can be in, if the rows of a family are of lists: nobody is clipped there.
 pub(super) fn limit(plan: &PrivatePlan, family: &Family) -> Option<CellLimit> {
-    family.rows.iter().find(|it| it.is_of_lists())?;
+    family.rows.iter().find(|key| key.is_of_lists() && !key.is_second_site())?;
     let loaded = Days::of(&plan.snapshot, &plan.period.to_string()).map(|it| it.loaded);
     let values = |dimension: &Dimension| match (dimension, loaded) {
         // One combination of each list, and `any`.

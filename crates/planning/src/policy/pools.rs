@@ -33,7 +33,7 @@ const POOL_SIGMAS: f64 = 25.0;
 /// Where a ring may begin.
 const RINGS_KM: [u16; 13] = [0, 1, 2, 3, 5, 7, 10, 15, 20, 30, 50, 100, 200];
 
-/// What is public when pools are chosen.
+/// What is public when pools and pairs are chosen.
 #[derive(Default)]
 #[non_exhaustive]
 pub struct PoolBasis {
@@ -45,6 +45,8 @@ pub struct PoolBasis {
     pub residents: Option<Publication>,
     /// A release of `footfall`, or one of `visitors`, which includes the residents.
     pub visitors: Option<Publication>,
+    /// A release of `web_audience`, whose largest sites are paired.
+    pub audiences: Option<Publication>,
 }
 
 /// The people from which a pair stays single, and those that a pool should have.

@@ -70,6 +70,9 @@ impl QuestionPolicy {
     /// How many bins of a dimension of rows a person may be counted in.
     #[must_use]
     pub fn cells(&self, dimension: Dimension) -> u32 {
+        if Some(dimension) == Dimension::OWNER && !self.cells.contains_key(&dimension) {
+            return self.cells(Dimension::Site);
+        }
         let unlisted = if dimension.is_of_stays() { CELLS_OF_STAYS } else { 1 };
         self.cells.get(&dimension).copied().unwrap_or(unlisted)
     }

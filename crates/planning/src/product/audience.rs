@@ -73,3 +73,32 @@ pub const PROFILES: Product = Product {
     template: include_str!("../../templates/policy/profiles.toml"),
     catalogue: include_str!("../../templates/catalogue/profiles.toml"),
 };
+
+publication::without_additions! {
+    /// The products with added dimensions.
+    pub const ADDED: &[Product] = &[];
+}
+
+publication::with_additions! {
+    use publication::dimension::Dimension::{AlsoSite, Owner};
+
+    /// The products with added dimensions. They stand apart, so that a program without these can read all others.
+    pub const ADDED: &[Product] = &[
+        Product {
+            name: "web_profiles",
+            summary: "the audiences of brands and owners, and those of sites by the area of people's homes",
+            view: View::Visit,
+            rows: &[&[Site], &[Brand], &[Owner], &[Category]],
+            template: include_str!("../../templates/policy/web_profiles.toml"),
+            catalogue: include_str!("../../templates/catalogue/web_profiles.toml"),
+        },
+        Product {
+            name: "web_cross_visit",
+            summary: "people who used both of two sites, for each pair of the 50 largest",
+            view: View::Visit,
+            rows: &[&[Site, AlsoSite]],
+            template: include_str!("../../templates/policy/web_cross_visit.toml"),
+            catalogue: include_str!("../../templates/catalogue/web_cross_visit.toml"),
+        },
+    ];
+}

@@ -408,6 +408,7 @@ impl<'page> Shelf<'page> {
 
     /// A value with its name, and the address of its page if it has one.
     pub fn label(&self, key: Dimension, code: &str) -> Label {
+        let key = if key.is_second_site() { Dimension::Site } else { key };
         let name = self.visit.portal.gazetteer.name(key, code).map(str::to_owned);
         let page = match (key, key.level()) {
             (Dimension::Site, _) => Some(("/site", "domain")),

@@ -62,6 +62,14 @@ const OVERLAP: Question<'_> = Question {
     ..Question::PEOPLE
 };
 
+const OTHER_SITES: Question<'_> = Question {
+    id: "other_sites",
+    form: Form::Ranked,
+    measures: &[&measure::SHARED_AUDIENCE],
+    by: Dimension::ALSO_SITE.as_slice(),
+    ..PROFILE
+};
+
 pub async fn show(Extension(visit): Visiting) -> Answer<Response> {
     brief::answer(&visit, describe).await
 }
@@ -87,7 +95,14 @@ fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
     for question in &PANELS {
         answers.push((question.id, shelf.ask(question, &subjects)?));
     }
-    answers.push((OVERLAP.id, overlap(shelf, &subjects)?));
+    let (other_sites, combinations) =
+        (shelf.ask(&OTHER_SITES, &subjects)?, overlap(shelf, &subjects)?);
+    // Either answers the question, so it is lacking only without both.
+    if other_sites.is_none() && combinations.is_none() {
+        answers.push((OTHER_SITES.id, None));
+    }
+    answers
+        .extend(other_sites.into_iter().chain(combinations).map(|panel| (panel.id, Some(panel))));
     for (subject, id) in subjects.chunks(1).zip([MAP.id, "other_map"]) {
         answers.push((MAP.id, map(shelf, subject)?.map(|it| Panel { id, ..it })));
     }

@@ -209,6 +209,17 @@ impl Codes {
         self
     }
 
+    /// The same lists with these sites alone, each of which can be the second of a pair too.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_paired_sites(self, sites: &BTreeSet<String>) -> Self {
+        let mut codes = self.confined(Dimension::Site, sites);
+        if let Some(second) = Dimension::ALSO_SITE {
+            *codes.list_mut(second) = codes.list(Dimension::Site).clone();
+        }
+        codes
+    }
+
     /// The same lists, one of them with a label for each group of its bins.
     #[must_use]
     pub fn merged(mut self, partition: &Partition) -> Self {
@@ -315,7 +326,9 @@ impl Codes {
     pub fn hash_of(&self, dimension: Dimension) -> String {
         let list = self.list(dimension);
         let parts = match dimension {
-            Dimension::Category | Dimension::Brand => Some(self.list(Dimension::Site)),
+            group if group == Dimension::Category || group.is_of_brands() => {
+                Some(self.list(Dimension::Site))
+            }
             place if place.is_home() => Some(self.list(Dimension::Sector)),
             _ => None,
         };

@@ -21,7 +21,7 @@ pub const SPANS: [&str; 2] = ["day", "month to date"];
 /// The values of [`Dimension::VisitsAtLeast`], in code-list order; one visit or more is the audience itself.
 pub const VISITS_AT_LEAST: [usize; 4] = [2, 3, 5, 10];
 
-/// The dimensions whose labels can be members; a name is looked for in this order.
+/// The dimensions whose labels can be members; a name is looked for in this order, and then among owners.
 pub const MEMBERS_OF: [Dimension; 3] = [Dimension::Site, Dimension::Category, Dimension::Brand];
 
 /// A list as a policy states it.
@@ -50,7 +50,9 @@ impl Lists {
         let bits = |list: &NamedList| {
             let mut bits = vec![0; codes(Dimension::Site).positions.len()];
             for (bit, member) in list.members.iter().take(MEMBERS_MAX).enumerate() {
-                let Some((of, at)) = find(MEMBERS_OF.map(&codes), member) else { continue };
+                let Some((of, at)) = find(Dimension::of_sites().map(&codes), member) else {
+                    continue;
+                };
                 let sites = bits.iter_mut().zip(of.positions());
                 sites.filter(|it| *it.1 == at).for_each(|it| *it.0 |= 1_u64 << bit);
             }
@@ -114,8 +116,11 @@ impl Lists {
 }
 
 /// The code list that has a member, and its position there.
-fn find<'codes>(lists: [&'codes CodeList; 3], member: &str) -> Option<(&'codes CodeList, u32)> {
-    lists.into_iter().find_map(|list| {
+fn find<'codes>(
+    mut lists: impl Iterator<Item = &'codes CodeList>,
+    member: &str,
+) -> Option<(&'codes CodeList, u32)> {
+    lists.find_map(|list| {
         let at = list.labels.iter().position(|it| it == member)?;
         Some((list, u32::try_from(at).ok().filter(|it| *it != NOWHERE)?))
     })

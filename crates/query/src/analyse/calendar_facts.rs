@@ -251,7 +251,8 @@ impl List {
         };
         let dimensions = match column.dimension {
             Dimension::Day | Dimension::DayType => CALENDAR.to_vec(),
-            Dimension::Site | Dimension::Brand | Dimension::Hour => return None,
+            Dimension::Site | Dimension::Hour => return None,
+            key if key.is_of_brands() => return None,
             place if place.level().is_some() || place.is_zone() => return None,
             other => vec![other],
         };

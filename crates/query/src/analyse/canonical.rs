@@ -15,7 +15,11 @@ use super::question::Question;
 /// Dimensions whose bins group the same underlying values of the vault, the coarsest first; brands cut across the others.
 fn alike() -> [Vec<Dimension>; 2] {
     let homes = Dimension::homes().into_iter().rev().collect();
-    [homes, vec![Dimension::Category, Dimension::Site, Dimension::Brand]]
+    [
+        homes,
+        [&[Dimension::Category, Dimension::Site, Dimension::Brand], Dimension::OWNER.as_slice()]
+            .concat(),
+    ]
 }
 
 /// The question with its conditions in their canonical form.

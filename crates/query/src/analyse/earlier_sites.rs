@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use error::{Code, Reason};
-use publication::dimension::lists::MEMBERS_OF;
+use publication::dimension::Dimension;
 
 use crate::analyse::question::Question;
 use crate::error::{Error, Result};
@@ -31,7 +31,7 @@ pub fn fit(question: &mut Question, read_with: &Lists, of_month: &Lists) -> Resu
     let partitions = joints.flat_map(|joint| &joint.axes).chain(&selection.merges);
     let of_cohorts = cohorts().flat_map(|cohort| &cohort.filters).map(|filter| filter.dimension);
     let selected: BTreeSet<_> = partitions.map(|part| part.dimension).chain(of_cohorts).collect();
-    for dimension in MEMBERS_OF {
+    for dimension in Dimension::of_sites() {
         let [known, listed] = [read_with, of_month]
             .map(|lists| lists.codes.list(dimension).labels().iter().collect::<BTreeSet<_>>());
         let is_used = question.filters.contains_key(&dimension)

@@ -195,9 +195,7 @@ pub fn bin_of(sql: &str, wrong: &str, bins: &Bins, lists: &Lists) -> String {
             "use a code; dim_area lists codes and names".to_owned()
         }
         zone if zone.is_zone() => ADD.to_owned(),
-        Dimension::Site | Dimension::Brand | Dimension::Category => {
-            "use a value from dim_site".to_owned()
-        }
+        key if key.is_of_sites() => "use a value from dim_site".to_owned(),
         _ => "use one of these".to_owned(),
     }
 }

@@ -249,7 +249,7 @@ impl Writer<'_> {
 }
 
 fn has_names(key: Dimension) -> bool {
-    key.level().is_some() || key == Dimension::Site
+    key.level().is_some() || key == Dimension::Site || key.is_second_site()
 }
 
 /// The value, and the two ends of its range.

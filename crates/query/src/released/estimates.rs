@@ -116,7 +116,9 @@ impl Published for Readable {
     fn name(&self, key: Dimension, code: &str) -> Option<String> {
         match key.level() {
             Some(level) => self.facts.geography.name_of(level, code).map(str::to_owned),
-            None if key == Dimension::Site => self.facts.site_labels.get(code).cloned(),
+            None if key == Dimension::Site || key.is_second_site() => {
+                self.facts.site_labels.get(code).cloned()
+            }
             None => None,
         }
     }

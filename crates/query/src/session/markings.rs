@@ -44,8 +44,9 @@ impl QuerySession<'_> {
         let withheld: BTreeSet<u32> = sites.withheld_numbers().collect();
         let is_withheld = |dimension: Dimension, name: &String| match dimension {
             Dimension::Site => sites.withheld().contains(name),
-            Dimension::Brand => {
-                let is_of_brand = |number: &u32| sites.brand_of(*number) == Some(name);
+            _ if dimension.is_of_brands() => {
+                let is_of_brand =
+                    |number: &u32| dimension.name_of_site(sites, *number) == Some(name);
                 let is_open =
                     |number: &u32| sites.site(*number).is_some_and(|site| !site.sensitive);
                 let mut numbers =

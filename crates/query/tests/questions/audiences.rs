@@ -50,7 +50,7 @@ static WORLD: LazyLock<World> = LazyLock::new(|| {
                 "{id},{id}-account,{who},{HOME}AA,consumer,2020-01-01,,true,false,true,phone"
             ));
             events.extend(AT_HOME.iter().chain(away).map(|it| event(&id, &instant(it.0), it.1)));
-            visits.extend(sites.iter().map(|it| web(&id, &instant(it.0), it.1, 570)));
+            visits.extend(sites.iter().map(|it| web(&id, &instant(it.0), it.1, 600)));
         }
     }
     world.write("customers.csv", CUSTOMERS, &customers);
@@ -334,4 +334,29 @@ fn a_wrong_list_is_refused_by_name_before_any_charge() {
     refused("a = ['bbc.co.uk', 'Shopping']\nb = ['Law', 'News']", nested);
     refused("any = ['bbc.co.uk', 'News']", "cannot be called `any`");
     refused("", "names 0 lists");
+}
+
+publication::with_additions! {
+    #[test]
+    fn a_pair_of_sites_has_one_figure_in_both_orders_and_none_under_the_quorum() {
+        let expected = [
+            ("people bbc.co.uk bbc.co.uk", Some(1_000.0)),
+            ("people bbc.co.uk amazon.co.uk", Some(400.0)),
+            ("people amazon.co.uk bbc.co.uk", Some(400.0)),
+            ("people bbc.co.uk theguardian.com", None),
+            ("people amazon.co.uk ebay.co.uk", None),
+        ];
+        check(&published("web_cross_visit", |text| text), &expected);
+    }
+
+    #[test]
+    fn an_owner_has_its_own_audience_unless_that_would_tell_of_its_one_brand() {
+        let without_others = |text: String| {
+            let parts: Vec<&str> = text.split("[[family]]").collect();
+            [parts[0], parts[2]].join("[[family]]")
+        };
+        check(&published("web_profiles", without_others), &[("people Amazon", Some(949.0))]);
+        let beside_sites = [("people amazon.co.uk", Some(949.0)), ("people Amazon", None)];
+        check(&published("web_profiles", |text| text), &beside_sites);
+    }
 }

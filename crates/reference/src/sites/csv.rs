@@ -17,10 +17,11 @@ pub struct SiteListError {
     pub allowed: &'static str,
 }
 
-const ALLOWED: &str = "domain,category,sensitive, then optionally weight,label,brand,from,iab_code";
+const ALLOWED: &str =
+    "domain,category,sensitive, then optionally weight,label,brand,from,iab_code,owner";
 
-const NAMES: [&str; 8] =
-    ["domain", "category", "sensitive", "weight", "label", "brand", "from", "iab_code"];
+const NAMES: [&str; 9] =
+    ["domain", "category", "sensitive", "weight", "label", "brand", "from", "iab_code", "owner"];
 
 /// A column for readers of the file: who judged the category and the sensitivity.
 const LABELLED_BY: &str = "labelled_by";
@@ -32,8 +33,8 @@ struct Columns {
     sensitive: usize,
     weight: Option<usize>,
     label: Option<usize>,
-    /// Of `brand`, `from` and `iab_code`.
-    more: [Option<usize>; 3],
+    /// Of `brand`, `from`, `iab_code` and `owner`.
+    more: [Option<usize>; 4],
     count: usize,
 }
 
@@ -51,7 +52,8 @@ pub(super) fn read(text: &str) -> Result<SiteList, SiteListError> {
         let fields = fields(line, row)?;
         let site = columns.site(line, &fields)?;
         let field = |at: Option<usize>| Some(fields.get(at?)?.trim().to_owned());
-        let [brand, from, code] = columns.more.map(|at| field(at).filter(|it| !it.is_empty()));
+        let [brand, from, code, owner] =
+            columns.more.map(|at| field(at).filter(|it| !it.is_empty()));
         if from.is_none() {
             if let Some(first) = seen.insert(site.domain.clone(), line) {
                 let what = format!("domain: `{}` already appears in line {first}", site.domain);
@@ -59,13 +61,16 @@ pub(super) fn read(text: &str) -> Result<SiteList, SiteListError> {
             }
             sites.push(site.clone());
         }
-        stated.push((line, site, [brand, from, code]));
+        stated.push((line, site, [brand, from, code, owner]));
     }
     if sites.is_empty() {
         return Err(wrong(2, "the list is empty".to_owned(), "one site or more"));
     }
     let mut list = SiteList::of(sites);
-    for (line, site, [brand, from, code]) in stated {
+    for (line, site, [brand, from, code, owner]) in stated {
+        if let Some(owner) = owner {
+            list.set_owner(brand.clone().unwrap_or_else(|| site.domain.clone()), owner);
+        }
         match (list.index_of(&site.domain), brand, from) {
             (Some(site), Some(brand), Some(from)) => {
                 list.add_change(BrandChange { from, site, brand });
@@ -106,7 +111,7 @@ impl Columns {
             sensitive: needed("sensitive")?,
             weight: places.get("weight").copied(),
             label: places.get("label").copied(),
-            more: ["brand", "from", "iab_code"].map(|it| places.get(it).copied()),
+            more: ["brand", "from", "iab_code", "owner"].map(|it| places.get(it).copied()),
             count: names.len(),
         })
     }
@@ -168,7 +173,7 @@ fn fields(line: usize, row: &str) -> Result<Vec<String>, SiteListError> {
     (!quoted).then_some(fields).ok_or_else(|| wrong(line, open, "quotes in pairs on one line"))
 }
 
-/// A list without brands and codes has five columns, and so keeps the digest that vaults know it by.
+/// A list without brands and codes has five columns, and one without owners eight. So each keeps the digest that vaults know it by.
 pub(super) fn write(list: &SiteList) -> String {
     let quoted = |field: &str| {
         if field.contains([',', '"']) {
@@ -178,8 +183,12 @@ pub(super) fn write(list: &SiteList) -> String {
         }
     };
     let is_plain = list.brands.is_empty() && list.changes.is_empty() && list.iab_codes.is_empty();
-    let count = if is_plain { 5 } else { NAMES.len() };
-    let line = |fields: [&str; 8]| {
+    let count = match (is_plain, list.owners.is_empty()) {
+        (true, true) => 5,
+        (false, true) => 8,
+        (_, false) => NAMES.len(),
+    };
+    let line = |fields: [&str; 9]| {
         fields.into_iter().take(count).map(quoted).collect::<Vec<_>>().join(",") + "\n"
     };
     let mut text = line(NAMES);
@@ -190,7 +199,18 @@ pub(super) fn write(list: &SiteList) -> String {
         let more = [brand, change.map(|it| &it.from), list.iab_codes.get(category)];
         let [brand, from, code] = more.map(|it| it.map_or("", String::as_str));
         let (sensitive, weight) = (sensitive.to_string(), weight.to_string());
-        text += &line([domain, category, &sensitive, &weight, label, brand, from, code]);
+        let owner = list.owners.get(if brand.is_empty() { domain.as_str() } else { brand });
+        text += &line([
+            domain,
+            category,
+            &sensitive,
+            &weight,
+            label,
+            brand,
+            from,
+            code,
+            owner.map_or("", String::as_str),
+        ]);
     }
     text
 }

@@ -21,6 +21,8 @@ pub enum HostFact<'text> {
     Vendor,
     /// Phones call the hosts of this site all day.
     Platform,
+    /// Other bodies register their sites under it, so its site has only its front page.
+    Suffix,
 }
 
 /// The lines of a list.
@@ -32,6 +34,7 @@ pub fn facts(text: &str) -> impl Iterator<Item = (&str, HostFact<'_>)> {
             "embedded," => HostFact::Embedded,
             "vendor," => HostFact::Vendor,
             "platform," => HostFact::Platform,
+            "suffix," => HostFact::Suffix,
             _ => HostFact::Kind(kind_of(rest)?),
         };
         Some((host, fact))

@@ -13,8 +13,8 @@ use crate::life::Page;
 /// Exact sums over all people who are counted and have consented.
 #[derive(Default)]
 pub(crate) struct Browsing {
-    /// By site: visits, their minutes rounded one by one, and their seconds.
-    sites: BTreeMap<u16, [u64; 3]>,
+    /// By site: visits, and their seconds of use.
+    sites: BTreeMap<u16, [u64; 2]>,
     records: BTreeMap<&'static str, u64>,
 }
 
@@ -32,6 +32,9 @@ impl Browsing {
         });
         let mut read: Vec<_> = read.collect();
         read.sort_unstable();
+        for &(_, site, start, end) in &read {
+            self.add_site(site, [0, u64::from(end.min(day.last_hour() / 1_000) - start)]);
+        }
         read.dedup_by(|next, visit| {
             let continues =
                 (next.0, next.1) == (visit.0, visit.1) && next.2 <= visit.3 + VISIT_GAP_SECONDS;
@@ -40,13 +43,12 @@ impl Browsing {
             }
             continues
         });
-        for (_, site, start, end) in read {
-            let seconds = u64::from(end.min(day.last_hour() / 1_000) - start);
-            self.add_site(site, [1, ((seconds + 30) / 60).max(1), seconds]);
+        for (_, site, ..) in read {
+            self.add_site(site, [1, 0]);
         }
     }
 
-    fn add_site(&mut self, site: u16, more: [u64; 3]) {
+    fn add_site(&mut self, site: u16, more: [u64; 2]) {
         for (sum, more) in self.sites.entry(site).or_default().iter_mut().zip(more) {
             *sum += more;
         }
@@ -64,9 +66,9 @@ impl Browsing {
 
     /// Writes `visits.csv`, without sensitive sites, and `records.csv`.
     pub(super) fn write(&self, list: &SiteList, dir: &Path) -> Result<(), SimulateError> {
-        let sites = self.sites.iter().filter_map(|(site, [visits, minutes, seconds])| {
+        let sites = self.sites.iter().filter_map(|(site, [visits, seconds])| {
             let site = list.site((*site).into()).filter(|it| !it.sensitive)?;
-            Some(format!("{},{visits},{minutes},{seconds}", site.domain))
+            Some(format!("{},{visits},{},{seconds}", site.domain, (seconds + 30) / 60))
         });
         table(&dir.join("visits.csv"), "site,visits,minutes,seconds", sites)?;
         let records = self.records.iter().map(|(kind, count)| format!("{kind},{count}"));

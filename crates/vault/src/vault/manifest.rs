@@ -120,7 +120,7 @@ pub struct WebLog {
     pub days: u64,
     /// Which records made visits.
     pub rule: VisitRule,
-    /// The digest of the mapping's own floors and hosts; empty without any.
+    /// The digest of the mapping's rules for visits; formats up to 7 have none for the default ones.
     pub own_rules: String,
     /// What the log lacks.
     pub lacks: BTreeSet<LogLack>,

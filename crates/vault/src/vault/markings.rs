@@ -110,7 +110,7 @@ impl Vault {
     }
 }
 
-/// Whether any of these rows has a figure under the name of a withheld site, or of its brand.
+/// Whether any of these rows has a figure under the name of a withheld site, its brand or its owner.
 ///
 /// A newer program's own rule is no marking, since that would end the free reuse of all earlier web figures.
 pub fn names_withheld_site<'sheet>(
@@ -118,15 +118,13 @@ pub fn names_withheld_site<'sheet>(
     sheet: &Sheet,
     rows: impl IntoIterator<Item = &'sheet Row>,
 ) -> bool {
-    let brands: BTreeSet<&str> =
-        sites.withheld_numbers().filter_map(|number| sites.brand_of(number)).collect();
+    let names = |key: &Dimension| -> BTreeSet<&str> {
+        sites.withheld_numbers().filter_map(|number| key.name_of_site(sites, number)).collect()
+    };
+    let withheld: Vec<_> = sheet.keys.iter().map(names).collect();
     let mut published = rows.into_iter().filter(|row| row.people.is_some());
     published.any(|row| {
-        sheet.keys.iter().zip(&row.labels).any(|(key, label)| match key {
-            Dimension::Site => sites.withheld().contains(label.as_str()),
-            Dimension::Brand => brands.contains(label.as_str()),
-            _ => false,
-        })
+        withheld.iter().zip(&row.labels).any(|(names, label)| names.contains(label.as_str()))
     })
 }
 

@@ -8,7 +8,7 @@ use reference::{SiteList, roles};
 use vault::manifest::{ListVersion, WebLog};
 
 use super::Load;
-use crate::mapping::{Mapping, Match};
+use crate::mapping::{LogKind, Mapping, Match};
 use crate::readers::tally::Tally;
 use crate::record::calendar::DaySet;
 use crate::record::rejection::Reason;
@@ -153,6 +153,7 @@ impl Load<'_> {
             let rule = match intake.hosts.get(&mapping.name).map(Hosts::roles) {
                 None => VisitRule::Exact,
                 Some(None) => VisitRule::EveryRecord,
+                Some(Some(_)) if mapping.log == Some(LogKind::PageViews) => VisitRule::Exact,
                 Some(Some(_)) => VisitRule::Bursts,
             };
             // Only bursts need bytes and seconds.

@@ -14,6 +14,7 @@ use crate::record::schema::{Class, Column, Kind};
 
 mod documented;
 pub mod doubts;
+mod log_kind;
 mod objections;
 mod parted;
 mod recognition;
@@ -180,6 +181,9 @@ impl Draft {
         }
         if class == Class::Events && !common.classes.contains(&Class::Customers) {
             lines.keys.push(PEOPLE.to_owned());
+        }
+        if class == Class::Web {
+            lines.keys.extend(self.log_kind());
         }
         if !lines.dates.is_empty() {
             let dates: Vec<String> = lines.dates.iter().map(|it| format!("\"{it}\"")).collect();

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use vault::Vault;
 use vault::manifest::ListVersion;
 
-use super::own::{brand, domain, is_flagged};
+use super::own::{brand, domain, is_flagged, set_owner};
 use super::table::{Row, Table};
 use crate::web::site_lookup::{is_sensitive, plain};
 
@@ -25,6 +25,8 @@ pub struct Additions {
 struct AddedSite {
     name: String,
     brand: Option<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    owner: Option<String>,
     category: String,
     sensitive: bool,
 }
@@ -59,6 +61,7 @@ impl Additions {
             if let Some(brand) = &added.brand {
                 list.set_brand(position, brand.clone());
             }
+            set_owner(list, position, added.owner.clone());
         }
     }
 
@@ -66,12 +69,12 @@ impl Additions {
     pub fn mark(&mut self, domains: &BTreeSet<String>, list: &SiteList) {
         for site in list.sites.iter().filter(|site| domains.contains(&site.domain)) {
             let (name, category) = (site.label.clone(), site.category.clone());
-            let listed = AddedSite { name, brand: None, category, sensitive: true };
+            let listed = AddedSite { name, brand: None, owner: None, category, sensitive: true };
             self.sites.entry(site.domain.clone()).or_insert(listed).sensitive = true;
         }
     }
 
-    /// Adds the lines of a table `site,name,brand,category,sensitive,hosts` for `list`. A listed site keeps what its line
+    /// Adds the lines of a table `site,name,brand,owner,category,sensitive,hosts` for `list`. A listed site keeps what its line
     /// leaves empty.
     ///
     /// # Errors
@@ -91,7 +94,7 @@ impl Additions {
             };
             name_once(&site)?;
             let hosts = row.filled(table.find("hosts")).unwrap_or_default();
-            let is_described = ["name", "brand", "category", "sensitive"]
+            let is_described = ["name", "brand", "owner", "category", "sensitive"]
                 .iter()
                 .any(|name| row.filled(table.find(name)).is_some());
             if is_described || list.index_of(&site).is_none() {
@@ -99,7 +102,9 @@ impl Additions {
             } else if hosts.is_empty() {
                 return Err(row
                     .wrong(&format!("`{site}` is listed already, and the line adds nothing"))
-                    .allowed("the columns site, name, brand, category, sensitive and hosts"));
+                    .allowed(
+                        "the columns site, name, brand, owner, category, sensitive and hosts",
+                    ));
             }
             for text in hosts.split_whitespace() {
                 let host = plain(text).ok().filter(|host| {
@@ -155,6 +160,7 @@ impl Additions {
         let added = AddedSite {
             name: field("name").unwrap_or_else(|| listed.map_or(site, |own| &own.label).to_owned()),
             brand: brand(row, table.find("brand"))?.or_else(|| self.sites.get(site)?.brand.clone()),
+            owner: brand(row, table.find("owner"))?.or_else(|| self.sites.get(site)?.owner.clone()),
             sensitive: is_stated || iab_code.is_some_and(|code| Taxonomy::iab().is_sensitive(code)),
             category,
         };

@@ -21,6 +21,7 @@ pub(super) fn read(from: &SitesFrom, mapping: &Mapping) -> Result<SiteList> {
     let column = |name: Option<&str>| name.map(|it| table.column(it)).transpose();
     let (flag, of_brand) = (column(from.sensitive.as_deref())?, column(from.brand.as_deref())?);
     let of_category = column(from.category.as_deref())?;
+    let of_owner = column(from.owner.as_deref())?;
     let tree = from.categories.as_ref().map(|it| taxonomy(it, mapping)).transpose()?;
     let (mut sites, mut stated, mut seen) = (Vec::new(), Vec::new(), BTreeMap::new());
     for row in table.rows() {
@@ -46,22 +47,34 @@ pub(super) fn read(from: &SitesFrom, mapping: &Mapping) -> Result<SiteList> {
             None => (own, None),
         };
         let label = row.filled(Some(label)).unwrap_or_else(|| domain.clone());
-        stated.push((brand(&row, of_brand)?, code.map(|it| (category.clone(), it))));
+        stated.push((
+            brand(&row, of_brand)?,
+            brand(&row, of_owner)?,
+            code.map(|it| (category.clone(), it)),
+        ));
         sites.push(Site { domain, category, sensitive, weight: 1.0, label });
     }
     if sites.is_empty() {
         return Err(table.wrong("the list of sites is empty".to_owned()));
     }
     let mut list = SiteList::of(sites);
-    for (site, (brand, code)) in (0..).zip(stated) {
+    for (site, (brand, owner, code)) in (0..).zip(stated) {
         if let Some(brand) = brand {
             list.set_brand(site, brand);
         }
+        set_owner(&mut list, site, owner);
         if let Some((category, code)) = code {
             list.set_iab_code(category, code);
         }
     }
     Ok(list)
+}
+
+/// Gives the whole brand of a site the owner that the site's line states.
+pub(super) fn set_owner(list: &mut SiteList, site: u32, owner: Option<String>) {
+    if let Some((brand, owner)) = list.brand_of(site).map(str::to_owned).zip(owner) {
+        list.set_owner(brand, owner);
+    }
 }
 
 /// Adds the table `site,brand,from`: a line without a day states the first brand.
@@ -129,7 +142,7 @@ pub(super) fn brand(row: &Row<'_>, column: Option<usize>) -> Result<Option<Strin
         {
             Err(row
                 .wrong(&format!("tables use `{name}` for their totals and remainders"))
-                .allowed("another brand"))
+                .allowed("another name"))
         }
         name => Ok(name),
     }

@@ -56,7 +56,7 @@ impl Hosts {
                         hosts.set(host, rule);
                     }
                 }
-                (_, Some(roles)) if whole => roles.add(host, fact),
+                (_, Some(roles)) if whole || fact == HostFact::Suffix => roles.add(host, fact),
                 _ => {}
             }
         }

@@ -14,6 +14,7 @@ pub struct Roles {
     embedded: HashSet<Box<str>>,
     vendors: HashSet<Box<str>>,
     platforms: HashSet<Box<str>>,
+    suffixes: HashSet<Box<str>>,
 }
 
 impl Roles {
@@ -23,9 +24,15 @@ impl Roles {
             HostFact::Embedded => &mut self.embedded,
             HostFact::Vendor => &mut self.vendors,
             HostFact::Platform => &mut self.platforms,
+            HostFact::Suffix => &mut self.suffixes,
             HostFact::Kind(_) => return,
         };
         hosts.insert(host.into());
+    }
+
+    /// Whether a host under a listed `domain` is another body's, as `leeds.gov.uk` is.
+    pub fn is_registered_under(&self, host: &str, domain: &str) -> bool {
+        self.suffixes.contains(domain) && !is_front_page(host, domain)
     }
 
     /// The role of a host under `domain`, which is the key of `site` or another name of it.

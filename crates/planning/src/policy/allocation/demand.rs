@@ -11,6 +11,7 @@ use super::known::{STEPS_AN_OCTAVE, Shown, Size};
 use crate::plan::{Family, Marginal, PrivatePlan};
 use crate::policy::clip;
 use crate::policy::margins::float;
+use crate::policy::paired_sites::PAIRED_SITES;
 
 /// A cell is published within ±10 % about half of the time if it has the floor and nine standard deviations.
 const NEEDED_SIGMAS: f64 = 9.0;
@@ -163,6 +164,11 @@ impl Demand {
     }
 }
 
+/// Whether a few of its values are large, and most are small.
+fn has_long_tail(key: Dimension) -> bool {
+    key == Dimension::Site || key.is_of_brands()
+}
+
 /// The chance that a cell is accurate which has so many times what it needs.
 fn passes(times: f64) -> f64 {
     let fourth = times * times * times * times;
@@ -225,7 +231,10 @@ impl Setting<'_> {
     /// The hidden cells by which a table is judged. A long tail of small sites would make it look hopeless, and so cost
     /// the large ones their accuracy: beyond those, only as many count as were published.
     fn hidden_within_reach(&self, dimensions: &[Dimension], shown: &Shown) -> f64 {
-        let by_site = dimensions.iter().find(|it| matches!(it, Dimension::Site | Dimension::Brand));
+        let by_site = dimensions
+            .iter()
+            .find(|key| has_long_tail(**key))
+            .filter(|_| !dimensions.iter().any(|key| key.is_second_site()));
         let Some(sites) = by_site.map(|it| self.listed(*it)) else { return shown.hidden };
         let published: f64 = shown.cells.iter().sum();
         let of_large_sites = (shown.hidden + published) * LARGE_SITES / sites - published;
@@ -238,6 +247,7 @@ impl Setting<'_> {
             Dimension::Day => 30.0,
             Dimension::Zone => 50.0,
             Dimension::Combination => 12.0,
+            _ if dimension.is_second_site() => float(PAIRED_SITES),
             _ if dimension.is_of_lists() => 4.0,
             _ => float(self.codes.list(dimension).labels().len()).max(1.0),
         }
@@ -249,7 +259,7 @@ impl Setting<'_> {
         let listed = self.listed(dimension);
         let Some(level) = dimension.level() else {
             return match dimension {
-                Dimension::Site | Dimension::Brand => {
+                _ if has_long_tail(dimension) => {
                     (listed.min(80.0), 0.3 * libm::log(listed.min(LARGE_SITES)))
                 }
                 Dimension::Mcc => (listed.min(8.0), 1.2),

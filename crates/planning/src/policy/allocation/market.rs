@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use privacy::{Delta, Floor, Rho};
-use publication::View;
 use publication::product::Properties;
+use publication::{Measure, View};
 
 use super::Facts;
 use super::demand::{Demand, Setting, SumBound};
@@ -132,6 +132,7 @@ impl<'own> Market<'own> {
                 worth_of_people: weight * of_people,
                 worth_of_sum: weight,
                 sums: &sums,
+                minutes: table.sums.iter().position(|sum| sum.measure == Measure::Minutes),
                 sums_by_one_factor: own.product.view == View::Routine,
             });
             let needs_sum = own.product.properties().counts_non_residents()
@@ -228,7 +229,7 @@ impl<'own> Market<'own> {
         at: (f64, f64),
         is_known: bool,
     ) -> Option<Vec<Family>> {
-        let claim = own.claim.as_ref().filter(|it| !it.keeps_tables)?;
+        let claim = own.claim.as_ref()?;
         let each = tables(own).map(|(_, it)| (it, self.valued(own, it)));
         let mut poor: Vec<(f64, &str)> = each
             .filter(|(_, valued)| !valued.is_established)

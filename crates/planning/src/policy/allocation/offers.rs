@@ -14,6 +14,10 @@ const SUM_TIMES_MOST: f64 = 2.5;
 /// A sum that would be accurate for under a hundredth of the published people gets only that part of their price.
 const HOPELESS: f64 = 0.01;
 
+/// Where the policy demands a low threshold, minutes get so many times what that costs. Their noise follows the people who
+/// watch films for hours, while a small site has a few minutes of each.
+const MINUTES_TIMES_LEAST: f64 = 3.0;
+
 /// A factor is measured on all cells together, so a quarter of their price is enough.
 const ONE_FACTOR: f64 = 0.25;
 
@@ -39,6 +43,8 @@ pub(super) struct Terms<'own> {
     pub worth_of_people: f64,
     pub worth_of_sum: f64,
     pub sums: &'own [SumBound],
+    /// The position of minutes among them.
+    pub minutes: Option<usize>,
     /// Whether a sum is its cell's people times a factor that is measured once for the table.
     pub sums_by_one_factor: bool,
 }
@@ -86,6 +92,9 @@ impl Terms<'_> {
                 < HOPELESS * self.demand.accurate(needed)
             {
                 price = HOPELESS * people;
+            }
+            if self.minutes == Some(sums.len()) {
+                price = price.max(MINUTES_TIMES_LEAST * self.least);
             }
             worth +=
                 rank * self.worth_of_sum * self.demand.worth(bound.needed(price / 1e9).max(needed));

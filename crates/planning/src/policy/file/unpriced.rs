@@ -35,6 +35,7 @@ impl ProductFile {
             !it.measures.is_empty()
                 || it.other
                 || it.for_shares
+                || it.optional
                 || has_limits
                 || it.noisy_if_large
                 || it.importance.is_some()
@@ -69,7 +70,9 @@ impl ProductFile {
         }
         let tables = self.family.iter().flat_map(|it| &it.tables);
         let limits = tables.map(|it| {
-            let TablePart { shown_from, noise_at_least, for_shares, noisy_if_large, .. } = *it;
+            let TablePart {
+                shown_from, noise_at_least, for_shares, optional, noisy_if_large, ..
+            } = *it;
             let importance = it.importance.unwrap_or_default();
             let pooling = it.pools.then_some(Pooling { both_ways: it.both_ways });
             (
@@ -78,6 +81,7 @@ impl ProductFile {
                     shown_from,
                     noise_at_least,
                     for_shares,
+                    optional,
                     noisy_if_large,
                     importance,
                     pooling,
@@ -200,7 +204,7 @@ fn mixed(path: &Path) -> Error {
         .at(path.display())
         .allowed(
             "rho for each table and delta for each family; or no rho, delta, weight, clip_cells and coarse_totals at \
-             all, and then measures, other, quality, shown_from, noise_at_least, noisy_if_large, importance, pools, both_ways, for_shares, instead_of, beside and keep_tables",
+             all, and then measures, other, quality, shown_from, noise_at_least, noisy_if_large, importance, pools, both_ways, for_shares, optional, instead_of, beside and keep_tables",
         )
         .remedy("to give a product more of the budget, use `quorate policy add PRODUCT --importance N`")
 }

@@ -9,12 +9,34 @@ use crate::score::tally::{Counter, Fact};
 /// The label of everybody who used any listed site, or stayed in any place.
 const ANY: &str = "any";
 
+/// About 120 sites have this weight or more.
+const PAIRED_WEIGHT_MIN: f64 = 5.0;
+
 /// The labels of `visits_at_least`, each with its number.
 const LEAST_VISITS: [(&str, usize); 4] = [("2", 2), ("3", 3), ("5", 5), ("10", 10)];
 
 pub(super) fn audiences(_: &Scene, diary: &Diary, table: &mut Counter) {
     for site in sites(diary) {
-        table.add_person(&[("site", &site.domain), ("category", &site.category)]);
+        let list = SiteList::built_in();
+        let number = list.index_of(&site.domain).unwrap_or_default();
+        let [brand, owner] =
+            [list.brand_of(number), list.owner_of(number)].map(Option::unwrap_or_default);
+        table.add_person(&[
+            ("site", &site.domain),
+            ("category", &site.category),
+            ("brand", brand),
+            ("owner", owner),
+        ]);
+    }
+}
+
+/// Only the largest sites are paired, so the others need no truth.
+pub(super) fn pairs(_: &Scene, diary: &Diary, table: &mut Counter) {
+    let large: Vec<&Site> = sites(diary).filter(|site| site.weight >= PAIRED_WEIGHT_MIN).collect();
+    for first in &large {
+        for second in &large {
+            table.add_person(&[("site", &first.domain), ("also_site", &second.domain)]);
+        }
     }
 }
 
@@ -92,7 +114,7 @@ pub(super) fn places_by_sites(scene: &Scene, diary: &Diary, table: &mut Counter)
 }
 
 fn add(visit: &SiteVisit, labels: &[(&'static str, &str)], table: &mut Counter) {
-    let minutes = (f64::from(visit.seconds.end - visit.seconds.start) / 60.0).round().max(1.0);
+    let minutes = f64::from(visit.seconds_used) / 60.0;
     let sums = &[("rows", 1.0), ("minutes", minutes)];
     table.add(&Fact { day: Some(visit.day), hour: Some(visit.hour), labels, sums });
 }
