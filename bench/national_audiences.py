@@ -21,7 +21,7 @@ PEOPLE, DAYS, LARGEST, PAIRED = 500_000, 4, 300, 50
 AGES = {"18-24": 21, "25-34": 30, "35-44": 40, "45-54": 50, "55-64": 60, "65-74": 70, "75+": 80}
 AGE_SHARES = [0.13, 0.2, 0.19, 0.17, 0.16, 0.1, 0.05]
 # One in each region of Great Britain.
-AREAS = ["NE", "M", "LS", "NG", "B", "CB", "E", "BN", "BS", "CF", "G"]
+SECTORS = ["B13 8", "BN1 1", "BS5 6", "CB1 1", "CF14 1", "E17 3", "G41 1", "LS6 1", "M20 1", "NE3 1", "NG7 1"]
 FIRST_DAY = pd.Timestamp("2026-11-02")
 
 
@@ -58,7 +58,7 @@ def deliver(sites: list[str]) -> tuple[pd.DataFrame, pd.DataFrame]:
     ids = 1 + np.arange(PEOPLE)
     people = pd.DataFrame({"subscriber_id": ids, "account_id": ids, "gender": np.where(is_woman, "F", "M")})
     people["birth_year"] = FIRST_DAY.year - np.array(list(AGES.values()))[age]
-    people["postcode"] = rng.choice([f"{area}2 7AA" for area in AREAS], PEOPLE)
+    people["postcode"] = rng.choice([f"{sector}AA" for sector in SECTORS], PEOPLE)
     alike = {"start_date": "2020-01-01", "end_date": "", "user_is_holder": True, "opt_out": False}
     people.assign(**alike, consent_vas=True, sim_role="phone").to_csv("raw/customers.csv", index=False)
     Path("raw/_SUCCESS").touch()

@@ -442,7 +442,9 @@ fn with_error_of_weights(quantity: Quantity, origin: &Origin<'_>, cell: &Cell) -
             cell.weight_noise,
         )
         .with_factor_error(
-            origin.source(Source::named("weight"), cell, is_place),
+            origin.source(Source::named("weight"), cell, |key| {
+                is_place(key) || is_site(key) && key != Dimension::Combination
+            }),
             cell.weight_error,
         )
         .with_factor_error(

@@ -206,7 +206,7 @@ impl Request {
         {
             let what = format!("`{name}` counts different people, who cannot be added over days");
             return Err(refusal(what)
-                .remedy("ask for a month, add `day` as a breakdown, or ask for `visits`"));
+                .remedy("ask for a month, add `day` as a breakdown, or ask for `visits` or `web_visits`; a charged question in SQL counts the people of any days"));
         }
         let is_counted = matches!(self.measure.formula, Formula::Counted(_));
         let divides =

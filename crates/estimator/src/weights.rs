@@ -71,6 +71,8 @@ struct Weight {
     spread: f64,
     /// The share by which it may be off for want of local figures.
     guess_error: f64,
+    /// The counted customers of its place, genders and ages.
+    customers: f64,
 }
 
 /// The published rows of one table by their positions, each with its weight if it has one.
@@ -187,6 +189,11 @@ impl Weigher {
         // A release with any table by home leaves customers without one out of all its tables.
         let is_framed = !scope.is_question && sheet.keys.iter().any(|it| it.is_home());
         let error = if scope.view == View::Subscriber { 0.0 } else { MIX_ERROR };
+        let age_error = if scope.inherits_mixes && scope.view.is_of_web() {
+            work.spread_over_ages()
+        } else {
+            0.0
+        };
         let (mut rows, mut words) = (BTreeMap::new(), Words::default());
         for table in &tables {
             let mixes = mixes::of(
@@ -198,6 +205,9 @@ impl Weigher {
             let own = own.chain(scope.filters.iter().map(|it| it.dimension));
             let is_housed =
                 (is_framed || own.clone().any(Dimension::is_home)) && !has_night_homes(sheet);
+            let may_lean = own.clone().any(|key| key.is_of_sites() || key.is_of_lists())
+                && own.clone().all(|key| key != Dimension::AgeBand);
+            let of_ages = mixes.iter().find(|mix| mix.added.contains(&Dimension::AgeBand));
             let by =
                 words.of(&named(own.chain(mixes.iter().flat_map(|mix| mix.added.iter().copied()))));
             for (at, row, weight) in &table.rows {
@@ -208,10 +218,12 @@ impl Weigher {
                 let most = f64::from(W_MAX);
                 let value = weight.value * tilt * if is_housed { 1.0 } else { housed };
                 let guess_error = if scope.inherits_mixes { weight.guess_error } else { 0.0 };
+                let of_unknown_age =
+                    f64::from(may_lean) * of_ages.map_or(1.0, |mix| mix.hidden_share(row));
                 let own = [
                     value.clamp(1.0 / most, most),
                     weight.noise,
-                    (error * weight.spread).hypot(guess_error),
+                    (error * weight.spread).hypot(guess_error).hypot(age_error * of_unknown_age),
                 ];
                 let mut weighted = WeightedRow::of((sheet, row), own, by.clone(), scope.floor);
                 if let Some(adults) = work.adults_at_home(row, is_framed) {
@@ -339,6 +351,7 @@ impl<'scope> Work<'scope> {
                     noise,
                     spread: own.spread(),
                     guess_error: 0.0,
+                    customers,
                 });
             }
         }
@@ -362,11 +375,35 @@ impl<'scope> Work<'scope> {
             noise,
             spread: mass.spread(),
             guess_error: self.places.all[base].guess_error,
+            customers: self.places.all[base].customers(cell.groups()),
         };
         if self.sheet.allowance.is_some_and(publication::Allowance::needs_consent) {
             return Some(self.weigher.consent.raise(weight, cell.only(Dimension::AgeBand)));
         }
         Some(weight)
+    }
+
+    /// The coefficient of variation of the weights of age bands. A site may have only the young, so a cell whose ages are
+    /// not published can be off by as much.
+    fn spread_over_ages(&mut self) -> f64 {
+        let (everywhere, codes) = (self.place(None), self.scope.codes);
+        let (place, mut all) = (&self.places.all[everywhere], Mass::default());
+        let needs_consent = self.sheet.allowance.is_some_and(publication::Allowance::needs_consent);
+        for band in Dimension::AgeBand.words() {
+            let groups = homes::groups(codes, [(Dimension::AgeBand, &[band][..])].into_iter());
+            let Some((value, noise)) = place.weight(groups) else { continue };
+            let weight = Weight {
+                value,
+                noise,
+                spread: 0.0,
+                guess_error: 0.0,
+                customers: place.customers(groups),
+            };
+            let Weight { value, customers, .. } =
+                if needs_consent { self.weigher.consent.raise(weight, Some(band)) } else { weight };
+            all += Mass::of(customers, customers * value);
+        }
+        all.spread()
     }
 
     /// Notes the published flows of the morning, when most trips lead away from home.

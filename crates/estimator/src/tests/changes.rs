@@ -62,14 +62,15 @@ fn different_people_of_unlike_parts_of_months_are_not_compared() {
             Comparison::Change(_) => None,
         }
     };
-    // Monday to Friday against Thursday to Monday; one week against two; whole weeks; whole months.
+    // Monday to Friday against Thursday to Monday; one week against two; whole weeks; whole months; a month that lacks a day.
     let found = [
         obstacle("14-18", "1-5"),
         obstacle("1-7", "1-14"),
         obstacle("1-7", "1-7"),
         obstacle("1-30", "1-31"),
+        obstacle("1-29", "1-31"),
     ];
-    assert_eq!(found, [Some(Break::OtherDays), Some(Break::OtherDays), None, None]);
+    assert_eq!(found, [Some(Break::OtherDays), Some(Break::OtherDays), None, None, None]);
 }
 
 #[test]

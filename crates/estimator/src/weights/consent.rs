@@ -31,6 +31,7 @@ impl Consent {
         let own = self.share(age_band).filter(|share| noise(*share) <= NOISE_MAX);
         own.or_else(|| self.share(None)).map_or(weight, |share| Weight {
             value: weight.value / share.value,
+            customers: weight.customers * share.value,
             noise: weight.noise.hypot(noise(share)),
             // The more people are missing, the more it matters that they may use other sites.
             spread: weight.spread.hypot(1.0 - share.value),

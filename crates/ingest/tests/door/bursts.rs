@@ -228,10 +228,10 @@ fn the_kind_of_a_log_is_proposed_from_its_hosts_and_columns() {
     let world = World::new();
     for (other_host, column, value, expected) in [
         ("webmail.example.org", "bytes", "9000", "page_views"),
-        ("stats.g.doubleclick.net", "bytes", "9000", "flows"),
+        ("stats.g.doubleclick.net:443", "bytes", "9000", "flows"),
         ("www.tesco.com", "type", "AAAA", "dns"),
     ] {
-        let hosts = ["www.bbc.co.uk", other_host].into_iter().cycle();
+        let hosts = ["www.bbc.co.uk", other_host, "-"].into_iter().cycle();
         let rows = (10..90)
             .zip(hosts)
             .map(|(row, host)| format!("test-00000{},17909316{row}123,{host},{value}", row % 9));

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use error::Result;
 use serde::Serialize;
-use toml_edit::{DocumentMut, Item, Table};
+use toml_edit::{DocumentMut, Item, Table, Value};
 
 use super::names::with_names_of;
 use super::{Draft, Policy, PolicyText};
@@ -74,8 +74,43 @@ impl Policy {
                 (text, completed) = (longer, Some(draft));
             }
         }
+        if let Some((tables, text)) =
+            with_optional_tables(&text, &families(&named(product.catalogue)))
+            && let Ok(draft) = self.draft(folder, vec![PolicyText { name, text }])
+        {
+            added.extend(tables);
+            completed = Some(draft);
+        }
         Some((added, completed?))
     }
+}
+
+/// The optional tables of default families that a file has without them, and the file with these and their bases.
+fn with_optional_tables(text: &str, defaults: &[Table]) -> Option<(Vec<String>, String)> {
+    let words = |list: Option<&Value>| -> Vec<String> {
+        let items = list.and_then(Value::as_array).into_iter().flatten();
+        items.filter_map(|word| Some(word.as_str()?.to_owned())).collect()
+    };
+    let rows = |family: &Table| words(family.get("rows").and_then(Item::as_value));
+    let groups = |table: &Value| words(table.as_inline_table().and_then(|keys| keys.get("by")));
+    let (mut file, mut added) = (text.parse::<DocumentMut>().ok()?, Vec::new());
+    for family in file.get_mut("family")?.as_array_of_tables_mut()?.iter_mut() {
+        let Some(default) = defaults.iter().find(|default| rows(default) == rows(family)) else {
+            continue;
+        };
+        let (offered, tables) =
+            (default.get("tables")?.as_array()?, family.get_mut("tables")?.as_array_mut()?);
+        let is_optional = |table: &&Value| {
+            table.as_inline_table().is_some_and(|keys| keys.contains_key("optional"))
+        };
+        let mut lacking: Vec<_> = offered.iter().filter(is_optional).map(groups).collect();
+        lacking.retain(|wanted| tables.iter().all(|table| groups(table) != *wanted));
+        for table in offered.iter().filter(|table| lacking.contains(&groups(table))) {
+            added.push(table.as_inline_table()?.get("name")?.as_str()?.to_owned());
+            tables.push_formatted(table.clone());
+        }
+    }
+    (!added.is_empty()).then(|| (added, file.to_string()))
 }
 
 fn families(text: &str) -> Vec<Table> {

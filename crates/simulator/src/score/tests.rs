@@ -101,6 +101,8 @@ fn a_replay_gives_the_counts_that_were_noted_while_the_files_were_written() {
             "visitors" | "cross_visit" | "place_web" => 0.02,
             // They lack the moves at midnight, and have the ways under 500 m.
             "trips" => 0.05,
+            // They round the minutes of each site.
+            _ if measure == "minutes" => 1e-3,
             _ => 1e-9,
         };
         assert!((figure.found_over_true.unwrap() - 1.0).abs() < tolerance, "{product}: {figure:?}");

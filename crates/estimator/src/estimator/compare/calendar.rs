@@ -49,7 +49,7 @@ impl Estimator<'_> {
         let (days_now, days_before) = (measured_days(now), measured_days(before));
         let is_mean = request.measure.counted().over_days == OverDays::Mean;
         is_whole(now) && is_whole(before)
-            || (is_mean || days_now.len() == days_before.len())
+            || (is_mean || 10 * days_now.len().abs_diff(days_before.len()) <= days_now.len())
                 && self.free_share_apart(request, &days_now, &days_before) <= FREE_SHARE_APART_MAX
     }
 

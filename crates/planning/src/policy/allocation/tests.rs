@@ -98,7 +98,8 @@ fn a_small_operator_gets_fewer_and_coarser_tables_but_those_of_the_first_three_p
         each.collect::<Vec<_>>()
     };
     for own in &fixed.products {
-        assert!(layout(small.product(own.product.name).unwrap()).starts_with(&layout(own)));
+        let measured = layout(small.product(own.product.name).unwrap());
+        assert!(layout(own).iter().all(|table| measured.contains(table)), "{measured:?}");
     }
 }
 
@@ -454,4 +455,31 @@ fn an_older_policy_takes_what_it_lacks_and_keeps_its_edits() {
     }
     assert!(read(&folder).unwrap().lacking(folder.path()).is_empty());
     assert!(std::fs::read_to_string(&path).unwrap().starts_with(&older));
+}
+
+#[test]
+fn sites_come_by_gender_with_age_where_that_is_affordable_and_an_older_policy_takes_them() {
+    let (folder, policy) = catalogue(&[]);
+    let crossed = |policy: &Policy, people| {
+        let month = policy.allocated(october(), &of_size(people));
+        let measured = tables(month.product("web_audience").unwrap()).map(|(_, table)| table);
+        measured
+            .filter(|table| table.by.len() == 2)
+            .map(|table| table.name.clone())
+            .collect::<Vec<_>>()
+    };
+    let policy = policy.unwrap();
+    let all =
+        ["base_gender_age", "site_gender_age", "category_base_gender_age", "category_gender_age"];
+    assert_eq!(crossed(&policy, 27_000_000), all);
+    assert_eq!(crossed(&policy, 3_000), [""; 0]);
+
+    let path = folder.path().join("web_audience.toml");
+    let text = std::fs::read_to_string(&path).unwrap();
+    let older: Vec<&str> = text.lines().filter(|line| !line.contains("gender_age")).collect();
+    std::fs::write(&path, older.join("\n")).unwrap();
+    let older = read(&folder).unwrap();
+    assert_eq!(older.lacking(folder.path())[0].tables, all);
+    older.completed(folder.path(), "web_audience").unwrap().write(folder.path()).unwrap();
+    assert_eq!(crossed(&read(&folder).unwrap(), 27_000_000), all);
 }

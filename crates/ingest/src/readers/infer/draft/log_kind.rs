@@ -54,7 +54,11 @@ impl Draft {
         let serving: BTreeSet<&str> =
             facts(BUILT_IN).filter(|(_, fact)| serves_others(fact)).map(|(host, _)| host).collect();
         let is_serving = |host: &&String| {
-            domains_of(host.to_lowercase().trim_end_matches('.')).any(|name| serving.contains(name))
+            // A proxy's log has ports, or whole addresses.
+            let address =
+                host.split_once("://").map_or(host.as_str(), |(_, rest)| rest).to_lowercase();
+            let name = address.split([':', '/']).next().unwrap_or_default().trim_end_matches('.');
+            domains_of(name).any(|domain| serving.contains(domain))
         };
         let percent = 100 * hosts.iter().filter(is_serving).count() / hosts.len();
         let kind = match column("bytes").or_else(|| column("duration_s")) {

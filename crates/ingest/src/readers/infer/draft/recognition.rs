@@ -96,7 +96,7 @@ impl Draft {
                 it.instants().is_some()
                     && !words::names("subscriber_id").any(|name| name == plain(&it.name))
             }
-            "host" => it.all(is_host),
+            "host" => has_hosts(it),
             _ => false,
         });
         own.next().filter(|_| own.next().is_none())
@@ -123,7 +123,7 @@ impl Draft {
             }
             Kind::Flag => (1..=4).contains(&it.words().len()),
             Kind::Code(_) => !it.words().is_empty(),
-            Kind::Text if column.name == "host" => it.all(is_host),
+            Kind::Text if column.name == "host" => has_hosts(it),
             // Numbers of cells are shorter.
             Kind::Text if column.name == "subscriber_id" => {
                 it.all(|it| it.chars().filter(|it| it.is_alphanumeric()).count() >= 7)
@@ -239,7 +239,7 @@ impl Draft {
         let is_birth =
             |it: &Profile| it.dates().is_some() && it.values.iter().any(|it| it.contains("19"));
         if any(&|it| it.instants().is_some()) || self.two_part_time().is_some() {
-            Some(if any(&|it| it.all(is_host)) { Class::Web } else { Class::Events })
+            Some(if any(&|it| has_hosts(it)) { Class::Web } else { Class::Events })
         } else if any(&is_birth) {
             Some(Class::Customers)
         } else {
@@ -271,6 +271,12 @@ fn is_number(value: &str) -> bool {
 fn is_lettered_number(value: &str) -> bool {
     let digits = value.trim_start_matches(|it: char| it.is_ascii_alphabetic());
     (8..value.len()).contains(&digits.len()) && digits.bytes().all(|it| it.is_ascii_digit())
+}
+
+/// Whether a column may be of hosts. A probe writes a placeholder or an address where it reads no name.
+fn has_hosts(column: &Profile) -> bool {
+    let names = column.values.iter().filter(|value| is_host(value)).count();
+    2 * names > column.values.len() && column.all(|value| !value.contains(' '))
 }
 
 /// Whether a value may be the name of a host.
