@@ -86,6 +86,9 @@ export const questions = {
     // One month's reserve does not pay for the match, the rivals' minutes and this.
     await build(demo, "analyst", { "From age": "25", "To age": "34", Gender: "Women", Month: "September 2026" });
     const trueReach = (site, among) => reach(demo, site, among, "operator-september");
+    // Where the release has the largest sites by gender and age, the offer is one link away.
+    const longer = "See the price of a longer list";
+    if (await page.getByRole("link", { name: longer }).count()) await press(page, longer);
     const price = await pay(demo, "audience-price", { isMostAccurate: true }), sites = await listed(page);
     assert(sites.length >= 10, `${sites}`);
     const largest = demo.holds(await demo.figure(cellOf(page, sites[0], "reach")), trueReach(sites[0], group));

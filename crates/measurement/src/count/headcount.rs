@@ -32,10 +32,11 @@ const NEARBY: u64 = 3;
 /// A commuter stands for at most so many others.
 pub const UNSEEN_COMMUTERS_MAX: u64 = 3;
 
-/// However often phones are seen, about one commuter in 25 works where the masts of the home reach too, and is not found.
-const COMMUTERS_FOR_A_HIDDEN_ONE: u64 = 25;
+/// However often phones are seen, some commuters work where the masts of the home reach too, and are not found:
+/// one in 25 in a town with its countryside, and none among a city's close masts. This is the middle.
+const COMMUTERS_FOR_A_HIDDEN_ONE: u64 = 50;
 
-/// The c of a commuter's weight 1.04 + c·u², in hundredths. A workplace must be seen on two days, so c falls with the square of
+/// The c of a commuter's weight 1.02 + c·u², in hundredths. A workplace must be seen on two days, so c falls with the square of
 /// the working days, and faster while hardly one may be missed. Of a single working day, one sighting is enough.
 fn commuter_constant(working_days: u32) -> u64 {
     match working_days {

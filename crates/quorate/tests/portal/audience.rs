@@ -84,8 +84,14 @@ fn released_age_bands_add_up(served: &Served) {
 
 fn a_crossing_is_priced_and_then_free(served: &Served) {
     let [mut ada, mut bea] = ["ada", "bea"].map(|it| served.signed_in(it));
-    let address = "/audience?youngest=25-34&oldest=25-34&gender=F&within=50";
-    let form = [("youngest", "25-34"), ("oldest", "25-34"), ("gender", "F"), ("within", "50")];
+    let address = "/audience?youngest=25-34&oldest=25-34&gender=F&ask=people&within=50";
+    let form = [
+        ("youngest", "25-34"),
+        ("oldest", "25-34"),
+        ("gender", "F"),
+        ("ask", "people"),
+        ("within", "50"),
+    ];
     let page = ada.get(address).body;
     assert!(page.contains("Ask at this price"), "{page}");
     assert!(bea.get(address).body.contains("needs an analyst"));
