@@ -131,7 +131,7 @@ fn weights_add_at_most_five_per_cent_of_error_to_present_people_and_to_flows() {
     let level = present_over_true(&present, &by_hour);
     assert!((0.9..1.1).contains(&level), "{level}");
 
-    // SQL, exports and the page have the figures of the file.
+    // SQL and exports have the figures of the file.
     let rows = read(&trips.join("weighted.csv"));
     let rows = rows.iter().filter(|it| it["level"] == "flow");
     let most = rows.filter_map(|it| it["rows_weighted"].parse::<i64>().ok()).max().unwrap();
@@ -144,6 +144,10 @@ fn weights_add_at_most_five_per_cent_of_error_to_present_people_and_to_flows() {
     let observed = format!("ROWS_WEIGHTED,2026-10,{most},");
     assert!(text(world.path("out/sdmx/flow.csv")).to_uppercase().contains(&observed));
     assert!(text(world.path("out/viajes.csv")).contains(&format!("|{most}|")));
+    // The page has the estimates, which add the short trips.
+    let estimated = world.data(&["estimate", "trips", "--by", "origin_lad,destination_lad"]);
+    let flows = estimated["estimates"].as_array().unwrap();
+    let most = flows.iter().filter_map(|flow| flow["value"].as_i64()).max().unwrap();
     let page = text(trips.join("report.html"));
     assert!(
         page.contains("weighted to the adult population") && page.contains(&format!("[{most}.0,"))
