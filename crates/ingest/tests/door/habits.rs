@@ -178,9 +178,10 @@ fn stays_and_visits_are_the_same_however_files_are_cut_by_day() {
     let whole = in_new_york(&["2026-10-04..2026-10-06"], "");
     let expected = (whole.presence(), whole.visits());
     // Nothing crosses a local midnight, whatever file it is in: the visit is one on each day.
+    // A day's two glances of 30 seconds make one minute.
     assert_eq!(
         expected.1.iter().map(|it| (it.3, it.4)).collect::<Vec<_>>(),
-        [(12, 1), (23, 1), (0, 1), (12, 1)]
+        [(12, 1), (23, 0), (0, 1), (12, 0)]
     );
     let cut = in_new_york(&["2026-10-04", "2026-10-05", "2026-10-06"], "cut = \"UTC\"");
     let days = ["2026-10-04", "2026-10-05"];
@@ -218,7 +219,7 @@ fn a_letter_or_a_unit_that_may_mean_two_things_is_asked_for() {
     assert!(error.code() == "I33" && error.to_string().contains("milliseconds"), "{error}");
     world.map("web", "[columns]", "duration = \"milliseconds\"\n\n[columns]");
     load(&world).unwrap();
-    assert_eq!(world.visits()[0].4, 1);
+    assert_eq!(world.visits()[0].4, 0, "20 seconds are no whole minute");
 }
 
 #[test]

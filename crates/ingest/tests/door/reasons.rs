@@ -115,7 +115,7 @@ fn every_wrong_web_record_is_counted_by_its_reason() {
     assert_eq!(rows.quarantined, counts(&[("host_with_path", 1), ("bad_host", 1)]));
     let site = sites.index_of(plain).unwrap();
     let visits: Vec<_> = world.visits().into_iter().map(|it| (it.0, it.2, it.3, it.4)).collect();
-    assert_eq!(visits, [("2026-10-02".to_owned(), site, 13, 1)]);
+    assert_eq!(visits, [("2026-10-02".to_owned(), site, 13, 0)]);
     assert_eq!(world.records(), (3, 1), "nothing is counted of the sensitive site");
 }
 

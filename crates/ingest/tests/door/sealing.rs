@@ -73,7 +73,8 @@ fn hits_of_half_an_hour_are_one_visit() {
     world.write("web/1.csv", WEB, &rows);
     world.ingest().unwrap();
     let visits: Vec<_> = world.visits().into_iter().map(|it| (it.3, it.4)).collect();
-    assert_eq!(visits, [(9, 31), (10, 3), (23, 1)]);
+    // 90, 200 and 10 seconds, the last until midnight, are five minutes together.
+    assert_eq!(visits, [(9, 2), (10, 3), (23, 0)]);
 }
 
 #[test]

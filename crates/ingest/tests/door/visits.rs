@@ -57,7 +57,7 @@ fn a_day_counted_by_hand() {
     let records = [
         ("02:10", "spotify.com", "9", "900000"),
         ("03:10", "reddit.com", "120", "9000"),
-        // One visit under two names: 45 minutes from the first record to the last, and 30 seconds for reading.
+        // One visit under two names: 5 and 60 seconds, and 30 for reading. The pauses are no use.
         ("08:00", "www.youtube.com", "5", "3000"),
         ("08:20", "r1.googlevideo.com", "60", "9000000"),
         ("08:45", "m.youtube.com", "", "3000"),
@@ -71,7 +71,7 @@ fn a_day_counted_by_hand() {
         ("14:00", "www.nhs.uk", "1", "1"),
     ];
     let report = load(&world, 2, &records).unwrap();
-    let expected = ["reddit.com Reddit 3 2", "youtube.com YouTube 8 46", "youtube.com YouTube 9 3"];
+    let expected = ["reddit.com Reddit 3 2", "youtube.com YouTube 8 2", "youtube.com YouTube 9 3"];
     assert_eq!(visits(&world), expected);
     let reasons = [
         ("background_host", 1),

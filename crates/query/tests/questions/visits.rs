@@ -74,7 +74,8 @@ fn visits_minutes_and_records_in_the_vault_are_the_true_ones() {
         1_000 * off.sum::<u64>() / visits.values().map(|real| real[measure]).sum::<u64>()
     };
     let thousandths = [0, 1].map(|measure| error(&world, &visits, measure));
-    assert!(thousandths.iter().all(|off| *off < 3), "{thousandths:?}");
+    // The truth adds up seconds, and the vault whole minutes.
+    assert!(thousandths[0] < 3 && thousandths[1] < 10, "{thousandths:?}");
     let readable =
         records["page"][0] + records["third_party_or_background"][0] + records["unlisted"][0];
     let (found, unreadable) = world.records();
@@ -135,7 +136,7 @@ fn a_site_that_changes_its_brand_counts_for_each_brand_on_its_days() {
                 .err()
                 .unwrap()
                 .to_string()
-                .contains("one of site, brand and category")
+                .contains("one of site, brand, owner and category")
         );
         let listed = ask("SELECT iab_code, brands FROM dim_site WHERE site = 'itv.com'");
         assert_eq!(listed, [["JLBCU7", "ITV; Sky from 2026-10-06"]]);

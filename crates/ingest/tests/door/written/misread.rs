@@ -148,7 +148,7 @@ fn a_length_that_may_be_thousands_and_a_column_of_another_unit_are_asked_for() {
         world
     };
     assert_eq!(load(&world()).unwrap_err().code(), "I33");
-    for (keys, minutes) in [("thousands = \".\"\ndecimal = \",\"", 20), ("decimal = \".\"", 1)] {
+    for (keys, minutes) in [("thousands = \".\"\ndecimal = \",\"", 20), ("decimal = \".\"", 0)] {
         let world = world();
         say(&world, "web", keys);
         load(&world).unwrap();
