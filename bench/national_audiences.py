@@ -3,7 +3,7 @@
     python national_audiences.py QUORATE FOLDER
 
 Noise does not depend on how many people there are, only on the price and on how many sites one person uses. So 500,000
-people stand in for the nation: the site of rank r has its national audience of 12 million / r, but at most half of them.
+people stand in for the nation: the site of rank r has its audience of 12 million / r, but at most half of them.
 The larger sites therefore score worse than they would. Sites past rank 600 keep a third of that, as a long tail.
 It takes three processor minutes. Needs numpy, pandas and pyarrow.
 """
@@ -97,7 +97,9 @@ def main() -> None:
     minutes = published("web_usage", "site").set_index("site").minutes.reindex(largest)
     error = abs(minutes / (np.bincount(uses.site, uses.seconds) / 60) - 1)
     print(f"sites with minutes: {minutes.count()}, median error {error.median():.0%}")
-    for product, table in ("web_audience", "site_region"), ("web_audience", "site_age"):
+    for table in "brand", "owner":
+        print(f"{table}s: {len(published('web_profiles', table))}")
+    for product, table in ("web_audience", "site_region"), ("web_profiles", "site_area"), ("web_audience", "site_age"):
         rows = published(product, table)
         rows = rows[rows.site.isin(largest)]
         print(f"{table}: {rows.site.nunique()} sites, {rows.people.sum() / true.sum():.0%} of their audiences")

@@ -196,9 +196,13 @@ fn expected(plan: &PrivatePlan, people: &[Someone]) -> Tables {
             let cell = family.rows.iter().map(|it| bin(plan, *it, someone, row));
             let Some(cell) = cell.collect::<Option<Vec<_>>>() else { continue };
             let own = cells.entry(cell).or_default();
-            *own = [own[0] + 1, own[1] + u64::from(minutes(row.1, row.2).max(1))];
+            *own = [own[0] + 1, own[1] + u64::from(minutes(row.1, row.2))];
         }
-        let mut kept: Vec<_> = cells.into_iter().collect();
+        // Everybody in a cell has one minute at least.
+        let mut kept: Vec<_> = cells
+            .into_iter()
+            .map(|(cell, [rows, minutes])| (cell, [rows, minutes.max(1)]))
+            .collect();
         kept.sort_by_key(|it| key.rank(someone.token, number(&it.0)));
         kept.truncate(usize::try_from(family.limit.cells()).unwrap());
         for (marginal, table) in family.marginals.iter().zip(&mut tables) {
