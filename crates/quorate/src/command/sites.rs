@@ -24,7 +24,7 @@ pub enum Sites {
     Export,
     /// Add sites and hosts from the next month on, or mark sites as sensitive at once. This includes an update.
     Add {
-        /// A table with the columns site, name, brand, category, sensitive and hosts.
+        /// A table with the columns site, name, brand, owner, category, sensitive and hosts.
         file: PathBuf,
     },
     /// Take this program's lists and rule, and the web mapping's own list, from the next month on.
