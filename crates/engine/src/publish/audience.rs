@@ -3,12 +3,13 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
+use estimator::report::{Meaning, Restated};
 use publication::dimension::Dimension::{
     self, AgeBand, Brand, Category, Combination, Day, Daypart, GenderPlus, List, PresentIn,
     PresentLad, Site, Span, VisitsAtLeast,
 };
 use publication::dimension::lists::SPANS;
-use publication::{ALL, ANY, Estimate, Metric, Metrics, Ratio};
+use publication::{ALL, ANY, Estimate, Metric, Ratio};
 use reference::Geography;
 
 use pages::report::{Curve, Drawing, Grid, Picture};
@@ -44,7 +45,7 @@ const PAIRS: [(&str, &str, f64); 6] = [
 /// A release, and the pictures that were found in it.
 struct Finder<'page> {
     tables: Tables<'page>,
-    metrics: &'page Metrics,
+    restated: &'page Restated,
     geography: &'page Geography,
     is_of_web: bool,
     pictures: Vec<Picture>,
@@ -53,11 +54,11 @@ struct Finder<'page> {
 /// The pictures of a release; none if it has no audiences.
 pub(super) fn pictures(
     tables: Tables<'_>,
-    metrics: &Metrics,
+    restated: &Restated,
     geography: &Geography,
 ) -> Vec<Picture> {
     let is_of_web = tables.sheet.keys.iter().any(|it| it.is_of_sites() || it.is_of_lists());
-    let mut finder = Finder { tables, metrics, geography, is_of_web, pictures: Vec::new() };
+    let mut finder = Finder { tables, restated, geography, is_of_web, pictures: Vec::new() };
     for dimension in
         [&[Site, Brand], Dimension::OWNER.as_slice(), &[Category, List, PresentIn, PresentLad]]
             .concat()
@@ -147,7 +148,7 @@ impl<'page> Finder<'page> {
             let is_wanted = it.labels.len() == keys.len() && !labels.contains(&ALL);
             Some((labels, it.value.filter(|_| is_wanted)?))
         };
-        self.metrics.named(name).filter_map(own).collect()
+        self.restated.release.metrics.named(name).filter_map(own).collect()
     }
 
     /// A table of these metrics, for rows that are named by their labels in `keys`.
@@ -176,7 +177,11 @@ impl<'page> Finder<'page> {
         let bars = largest.iter().map(|it| (it.0.to_owned(), it.1)).collect();
         let rows = largest.iter().map(|it| (it.0.to_owned(), vec![it.0]));
         let usage = self.table((corner, &[what]), rows, &USAGE);
-        if usage.is_none() || dimension == List {
+        // Where another product gives these audiences, a second measurement of them is only the base of shares.
+        let is_estimated = self.tables.by(&[dimension]).next().is_some_and(|(_, row)| {
+            self.restated.meaning(&row.level, "people") != Some(Meaning::Seen)
+        });
+        if is_estimated && (usage.is_none() || dimension == List) {
             let note = "People with at least one visit on the loaded days.";
             self.add(format!("Largest audiences by {what}"), note, Some(Drawing::Bars(bars)));
         }
@@ -270,7 +275,7 @@ impl<'page> Finder<'page> {
 
     /// The combinations of each list, and its pairs.
     fn overlaps(&mut self) {
-        let members: Vec<&Metric> = self.metrics.named("audience").collect();
+        let members: Vec<&Metric> = self.restated.release.metrics.named("audience").collect();
         let mut people =
             self.tables.by(&[Combination]).map(|it| it.1.people).collect::<Vec<_>>().into_iter();
         for own in members.chunk_by(|one, other| one.label(List.name()) == other.label(List.name()))
@@ -292,22 +297,23 @@ impl<'page> Finder<'page> {
         }
     }
 
-    /// The people of both of two sites, among the largest.
+    /// The pairs of sites with most people in common, each once.
     fn pairs_of_sites(&mut self) {
         let Some(second) = Dimension::ALSO_SITE else { return };
-        let people: BTreeMap<[&str; 2], _> = self
+        let mut pairs: Vec<(String, Estimate)> = self
             .tables
             .by(&[Site, second])
-            .map(|(sites, row)| ([sites[0], sites[1]], row.people))
+            .filter(|(sites, _)| sites[0] < sites[1])
+            .filter_map(|(sites, row)| Some((sites.join(" and "), row.people?)))
             .collect();
-        let totals = people.iter().filter(|([first, second], _)| first == second);
-        let sites = self.rows(Site, &largest(totals.map(|([site, _], all)| (*site, *all)), ROWS));
-        let both = |first: &&'page str, second: &&'page str| {
-            people.get(&[*first, *second]).filter(|_| first != second)?.map(Ratio::from)
-        };
-        let table = grid("Site", sites.clone(), &sites[..CHARTS.min(sites.len())], both);
+        pairs.sort_by_key(|(_, people)| Reverse(people.value));
+        pairs.truncate(ROWS);
         let note = "People who used both sites on the loaded days. The data files have all pairs.";
-        self.add("Shared audiences".to_owned(), note, table.map(Drawing::Table));
+        self.add(
+            "Largest shared audiences".to_owned(),
+            note,
+            (!pairs.is_empty()).then_some(Drawing::Bars(pairs)),
+        );
     }
 
     /// The index of the largest sites or categories in the largest places, and on maps of districts.

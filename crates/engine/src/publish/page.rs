@@ -147,9 +147,8 @@ pub(crate) fn page_of(
         movement: releases.iter().flat_map(|it| super::movement::tables(it, geography)).collect(),
         audience: releases
             .iter()
-            .map(|restated| &restated.release)
-            .filter_map(|it| Some((tables(&it.manifest.product)?, &it.metrics)))
-            .flat_map(|(tables, metrics)| super::audience::pictures(tables, metrics, geography))
+            .filter_map(|restated| Some((tables(&restated.release.manifest.product)?, restated)))
+            .flat_map(|(tables, restated)| super::audience::pictures(tables, restated, geography))
             .collect(),
         explorer,
         costs: manifests.iter().flat_map(|it| costs(it)).collect(),

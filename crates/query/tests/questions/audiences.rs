@@ -338,6 +338,21 @@ fn a_wrong_list_is_refused_by_name_before_any_charge() {
 
 publication::with_additions! {
     #[test]
+    fn a_page_ranks_each_pair_once_and_no_audience_that_another_product_gives() {
+        let page = |product: &str| {
+            let of_audiences = operator("web_audience", |text| text).unwrap().policy.products;
+            let mut operator = operator(product, |text| text).unwrap();
+            operator.policy.products.extend(of_audiences);
+            let made = operator.run().product(product, "2026-10".parse().unwrap()).unwrap();
+            fs::read_to_string(made.publication.path.join("report.html")).unwrap()
+        };
+        assert!(!page("web_profiles").contains("Largest audiences by site"));
+        let of_pairs = page("web_cross_visit");
+        let pairs = ["amazon.co.uk and bbc.co.uk", "bbc.co.uk and amazon.co.uk"];
+        assert_eq!(pairs.map(|pair| of_pairs.contains(pair)), [true, false]);
+    }
+
+    #[test]
     fn a_pair_of_sites_has_one_figure_in_both_orders_and_none_under_the_quorum() {
         let expected = [
             ("people bbc.co.uk bbc.co.uk", Some(1_000.0)),
