@@ -6,6 +6,7 @@
 mod drawn;
 mod geography;
 mod label;
+mod networks;
 mod numbering;
 mod pack;
 mod people;
@@ -24,6 +25,8 @@ pub use geography::{
     Margin, RadioCell, SensitivePlace, Territory, serving_masts, shut_whole_districts,
 };
 pub use label::{for_sheet, from_sheet};
+#[doc(hidden)]
+pub use networks::country_of_mcc;
 pub use numbering::{MobileNumber, Numbering};
 pub use people::{AgeBand, Gender};
 pub use pyramid::Pyramid;

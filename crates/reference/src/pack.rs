@@ -13,6 +13,8 @@ pub(crate) const ROLES: &str = include_str!("../pack/roles.csv");
 pub(crate) const IAB: &str = include_str!("../pack/iab.tsv");
 pub(crate) const PLACES: &str = include_str!("../pack/places.csv");
 pub(crate) const TOWNS: &str = include_str!("../pack/towns.csv");
+pub(crate) const VILLAGES: &str = include_str!("../pack/villages.csv");
+pub(crate) const NETWORKS: &str = include_str!("../pack/networks.csv");
 pub(crate) const SECTORS: &[u8] = include_bytes!("../pack/sectors.csv.gz");
 pub(crate) const OUTLINES: &[u8] = include_bytes!("../pack/outlines.txt.gz");
 
@@ -33,11 +35,12 @@ mod tests {
     /// Under this the pack stays light in every clone and every binary.
     const BYTES_MAX: usize = 1_000_000;
 
-    const MEMBERS: [(&str, &[u8]); 12] = [
+    const MEMBERS: [(&str, &[u8]); 14] = [
         ("ATTRIBUTION.txt", crate::ATTRIBUTION.as_bytes()),
         ("hosts.csv", HOSTS.as_bytes()),
         ("iab.tsv", IAB.as_bytes()),
         ("mobile.csv", MOBILE.as_bytes()),
+        ("networks.csv", NETWORKS.as_bytes()),
         ("numbering.csv", NUMBERING.as_bytes()),
         ("outlines.txt.gz", OUTLINES),
         ("places.csv", PLACES.as_bytes()),
@@ -46,6 +49,7 @@ mod tests {
         ("sectors.csv.gz", SECTORS),
         ("sites.csv", SITES.as_bytes()),
         ("towns.csv", TOWNS.as_bytes()),
+        ("villages.csv", VILLAGES.as_bytes()),
     ];
 
     #[test]

@@ -30,6 +30,17 @@ impl Town {
         let towns = Geography::built_in().towns().into_iter();
         towns.filter_map(|it| Some((it.name, (*around.get(usize::from(it.sector))?)?))).collect()
     }
+
+    /// The same of the places with 500 to 5,000 people. They serve searches alone.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn villages_in(around: &[Option<usize>]) -> Vec<(&'static str, usize)> {
+        let village = |line: &'static str| {
+            let (name, sector) = line.split_once(';')?;
+            Some((name, (*around.get(usize::from(Geography::built_in().sector_index(sector)?))?)?))
+        };
+        pack::VILLAGES.lines().filter_map(village).collect()
+    }
 }
 
 impl Geography {
