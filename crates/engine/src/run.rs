@@ -33,6 +33,7 @@ mod ready;
 mod recovery;
 mod release;
 mod reuse;
+mod round;
 mod series;
 mod standing;
 mod top_up;
@@ -89,6 +90,8 @@ pub use planning::party::{Party, Who, of_access};
 pub use pool_basis::pool_basis;
 pub use product::{check_grounded, check_series, stands};
 pub use ready::Seen;
+#[doc(hidden)]
+pub use round::RoundRelease;
 pub use standing::Standing;
 pub use vault::books::{books, hold_ledger, ledger_error, read_ledger, verify_ledger};
 

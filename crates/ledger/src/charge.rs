@@ -85,6 +85,17 @@ pub struct Receipt {
     days: Option<BTreeSet<u8>>,
 }
 
+/// The charges of several partners for one plan, and the one receipt that opens it.
+#[doc(hidden)]
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct JointCharge {
+    /// It exists only once all the charges are durable.
+    pub receipt: Receipt,
+    /// In the order of the requests.
+    pub charges: Vec<ChargeId>,
+}
+
 /// The receipt paid for another plan, or for some days of it.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("the receipt of charge {charge} paid for {part}plan {paid}, not for {asked}")]
@@ -179,6 +190,48 @@ impl Ledger {
         self.pay(request, None, at)
     }
 
+    /// Charges several partners for one plan. Nothing is charged, and none returned, unless all requests name the same
+    /// plan, month, caps and people.
+    ///
+    /// # Errors
+    /// As [`Self::charge`]. Nobody is charged if a cap does not allow the sum.
+    #[doc(hidden)]
+    pub fn charge_jointly(
+        &mut self,
+        requests: Vec<ChargeRequest>,
+        at: &str,
+    ) -> Result<Option<JointCharge>, ChargeError> {
+        let is_shared = |first: &&ChargeRequest| {
+            requests.iter().all(|other| {
+                (other.plan, &other.period, other.caps, &other.strata)
+                    == (first.plan, &first.period, first.caps, &first.strata)
+            })
+        };
+        let Some(first) = requests.first().filter(is_shared) else { return Ok(None) };
+        let costs = requests.iter().map(|request| request.cost);
+        let cost = costs.fold(Budget::ZERO, Budget::saturating_add);
+        self.afford(&ChargeRequest { cost, ..first.clone() })?;
+        let (mut charges, mut last) = (Vec::new(), None);
+        for request in requests {
+            let receipt = self.pay(request, None, at)?;
+            charges.push(receipt.charge.clone());
+            last = Some(receipt);
+        }
+        Ok(last.map(|receipt| JointCharge { receipt, charges }))
+    }
+
+    /// The caps of the request's month, if they and those of the year allow it.
+    fn afford(&self, request: &ChargeRequest) -> Result<Budget, ChargeError> {
+        let strata = request.strata.as_ref().filter(|it| !it.codes.is_empty());
+        let mut accountant = self.history.accountant(&request.period, request.caps, strata);
+        accountant.charge(request.cost)?;
+        if let Some(yearly) = self.history.decisions().caps_of_year() {
+            let caps = [accountant.caps(), yearly];
+            self.history.year(&request.period, caps, strata).charge(request.cost)?;
+        }
+        Ok(accountant.caps())
+    }
+
     /// Records that some days of a series are drawn, and returns their receipt once that is durable.
     ///
     /// The first instalment of a plan is charged the cost of the request, and later ones nothing.
@@ -204,14 +257,8 @@ impl Ledger {
         instalment: Option<Instalment>,
         at: &str,
     ) -> Result<Receipt, ChargeError> {
+        let caps = self.afford(&request)?;
         let strata = request.strata.filter(|it| !it.codes.is_empty());
-        let mut accountant =
-            self.history.accountant(&request.period, request.caps, strata.as_ref());
-        accountant.charge(request.cost)?;
-        if let Some(yearly) = self.history.decisions().caps_of_year() {
-            let caps = [accountant.caps(), yearly];
-            self.history.year(&request.period, caps, strata.as_ref()).charge(request.cost)?;
-        }
         let id = self.history.next_charge();
         let days = instalment.as_ref().map(|it| it.days.clone());
         let charge = Charge {
@@ -223,8 +270,8 @@ impl Ledger {
             partner: request.partner,
             rho: request.cost.rho.to_string(),
             delta: request.cost.delta.to_string(),
-            cap_rho: accountant.caps().rho.to_string(),
-            cap_delta: accountant.caps().delta.to_string(),
+            cap_rho: caps.rho.to_string(),
+            cap_delta: caps.delta.to_string(),
             strata: strata.map(|Strata { homes, codes }| Confined { homes, codes }),
             instalment,
         };

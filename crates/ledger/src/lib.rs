@@ -30,6 +30,8 @@ mod subject;
 mod tree;
 mod verify;
 
+#[doc(hidden)]
+pub use charge::JointCharge;
 pub use charge::{ChargeRequest, Ledger, Receipt, WrongPlan};
 pub use checkpoint::{Checkpoint, CheckpointError, CheckpointSigner, CheckpointVerifier};
 pub use decisions::Decisions;

@@ -135,6 +135,19 @@ impl Grid {
         }
     }
 
+    /// The same with only those codes of `key` that `names` gives a new name, sorted, and the outages of `sheet`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn renamed(&self, key: Dimension, names: &BTreeMap<&str, &str>, sheet: &Sheet) -> Self {
+        let mut grid = self.clone();
+        let kept = self.codes(key).iter().filter_map(|code| names.get(code.as_str()));
+        let kept: BTreeSet<String> = kept.map(|name| (*name).to_owned()).collect();
+        grid.codes.insert(key, kept.into_iter().collect());
+        grid.tables.values_mut().for_each(|table| table.outages.clear());
+        grid.note_outages(sheet);
+        grid
+    }
+
     /// Keeps the outages of a sheet, which hidden cells have too.
     pub fn note_outages(&mut self, sheet: &Sheet) {
         if !sheet.has_outages() {

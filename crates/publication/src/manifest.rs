@@ -20,6 +20,8 @@ use crate::sheet::Sheet;
 use crate::view::{Filter, Measure, View};
 
 const NAME: &str = "manifest.json";
+/// The key of `codes_hash` with the ρ and δ of the round that a partner's release is cut from.
+const ROUND: &str = "round";
 
 /// A sentence names up to 12 places, and otherwise gives their number; the manifest lists all of them.
 const NAMED: usize = 12;
@@ -317,13 +319,23 @@ impl Manifest {
     /// The layout that this program writes, and the newest that it reads.
     pub const SCHEMA: NonZeroU32 = NonZeroU32::MIN;
 
-    /// The ρ and δ that its figures cost each person: those of its series, if it has one.
+    /// The ρ and δ that its figures cost each person: those of its series or its round, if it has one.
     #[must_use]
     pub fn cost(&self) -> [&str; 2] {
+        if let Some((rho, delta)) = self.codes_hash.get(ROUND).and_then(|cost| cost.split_once(' '))
+        {
+            return [rho, delta];
+        }
         self.series
             .as_ref()
             .map_or([&self.rho, &self.delta], |it| [&it.rho, &it.delta])
             .map(String::as_str)
+    }
+
+    /// Keeps its cost as that of a round, before `rho` and `delta` become one member's charge.
+    #[doc(hidden)]
+    pub fn record_round(&mut self) {
+        self.codes_hash.insert(ROUND.to_owned(), format!("{} {}", self.rho, self.delta));
     }
 
     /// The versions of the method in an earlier release and in this one, if they differ: their figures are then no trend.

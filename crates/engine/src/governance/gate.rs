@@ -70,12 +70,18 @@ impl Run<'_> {
     /// records the caller's agreement, so that it precedes what is done under it.
     pub(crate) fn open_for(&self, partner: &Partner) -> Result<Ledger> {
         let mut ledger = self.open_ledger()?;
+        self.admit_to(&mut ledger, partner)?;
+        Ok(ledger)
+    }
+
+    /// Refuses a partner that is frozen, and records its agreement if the ledger lacks that.
+    pub(crate) fn admit_to(&self, ledger: &mut Ledger, partner: &Partner) -> Result<()> {
         check_open(self.instance, ledger.history(), &partner.name)?;
         if let Who::Party(Party { partner: Some(name), .. }) = &partner.who {
             let agreement = Agreements::of(&self.instance.root).get(name.as_str());
-            self.put_in_force(&mut ledger, &agreement.map_err(of_access)?)?;
+            self.put_in_force(ledger, &agreement.map_err(of_access)?)?;
         }
-        Ok(ledger)
+        Ok(())
     }
 }
 

@@ -4,6 +4,7 @@
 //! of power, no charge pays for two draws, no release is visible that is not whole and recorded, none that was recorded
 //! is lost, and the ledger never holds less than was drawn. A failure names the line that repeats it.
 
+mod round;
 mod series;
 
 use std::collections::BTreeMap;

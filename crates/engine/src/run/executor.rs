@@ -104,6 +104,15 @@ pub(super) type Figures<'own> = (&'own Publication, Option<&'own Weighted>);
 /// Makes the page of a product's release, and leaves the release as it was.
 pub(super) type Page<'page> = &'page dyn Fn(Figures<'_>, &History) -> String;
 
+/// What the files of a product are made from, beside its sheet.
+pub(super) struct Product<'release> {
+    pub plan: &'release PrivatePlan,
+    pub grid: Option<Grid>,
+    pub growth: Option<&'release Growth>,
+    pub weigher: Option<Arc<Weigher>>,
+    pub page: Page<'release>,
+}
+
 impl Executor<'_> {
     /// [`Self::release_days`] of a plan that is no series.
     #[cfg(test)]
@@ -152,16 +161,7 @@ impl Executor<'_> {
         look_back.iter().try_for_each(|it| self.afford_product(it))?;
         let is_private = request.subject.is_question();
         let corrected_by = self.corrections_of(&plan)?;
-        let (census, since) = self.census.take().unzip();
-        let since = since.filter(|_| !plan.properties().is_base_of_weights);
-        let public = releases.with_file_name(RELEASES);
-        let public =
-            PublishedIndex { releases: if is_private { &public } else { releases }, ..index };
-        let residents = since.and_then(|it| public.residents(it, plan.period)).zip(census.as_ref());
-        let weigher = residents.map(|it| self.weighers.of((&*disk, it.0), it.1, &plan.codes));
-        let weigher = weigher.transpose();
-        // The loss of an earlier month's residents stops no series.
-        let weigher = if plan.is_series() { unless_lost(weigher)?.flatten() } else { weigher? };
+        let weigher = self.weigher(&plan, is_private)?;
         let repeats =
             self.lists_hidden || weigher.is_some() && growth.is_some_and(Growth::lacks_weights);
         if let Some(growth) = growth {
@@ -192,33 +192,14 @@ impl Executor<'_> {
         let (sheet, grid) = self.tabulate(&released, growth, repeats, &mut manifest);
         let path = folder.join(&id);
         let (publication, unweighted) = if let Some(page) = page {
-            draft.write_cells(&sheet, grid.as_ref(), &released.plan.codes, &mut manifest)?;
-            self.attached.iter().try_for_each(|it| draft.write(it.0, &it.1, &mut manifest))?;
-            let basis = (census.as_ref(), weigher);
-            let (weighted, unweighted) =
-                write_weighted(&draft, (&released.plan, &sheet), basis, &mut manifest)?;
-            let mut metrics = match grid {
-                Some(grid) => publish::metrics(
-                    &released.plan,
-                    &grid.with_hidden_neighbours(&sheet, &manifest),
-                    &manifest,
-                ),
-                None => publish::metrics(&released.plan, &sheet, &manifest),
+            let mut publication = Publication {
+                path: draft.path().to_owned(),
+                manifest,
+                sheet,
+                metrics: Metrics::default(),
             };
-            if let Some(growth) = growth {
-                let days = growth.baselines.add_with_days(manifest.method, &sheet, &mut metrics);
-                if metrics != Metrics::default() {
-                    draft.write(BaselineDays::FILE, &days.to_json()?, &mut manifest)?;
-                }
-            }
-            self.market_shares.inspect(|it| publish::on_all_networks(it, &sheet, &mut metrics));
-            if metrics != Metrics::default() {
-                draft.write(Metrics::FILE, &metrics.to_csv()?, &mut manifest)?;
-            }
-            let mut publication =
-                Publication { path: draft.path().to_owned(), manifest, sheet, metrics };
-            let page = page((&publication, weighted.as_ref()), self.ledger.history());
-            draft.write("report.html", page.as_bytes(), &mut publication.manifest)?;
+            let product = Product { plan: &released.plan, grid, growth, weigher, page };
+            let unweighted = self.write_product(&draft, &mut publication, product)?;
             (Publication { path, ..publication }, unweighted)
         } else {
             let sheet = draft.write_answer_cells(sheet, grid.as_ref(), &mut manifest)?;
@@ -235,10 +216,65 @@ impl Executor<'_> {
         Ok(Outcome { publication, charged, unweighted, held })
     }
 
+    /// What weights a plan's customers to the population; none without a census or a release of residents.
+    pub(super) fn weigher(
+        &self,
+        plan: &PrivatePlan,
+        is_private: bool,
+    ) -> Result<Option<Arc<Weigher>>> {
+        let census = self.census.as_ref().filter(|_| !plan.properties().is_base_of_weights);
+        let Some((census, since)) = census else { return Ok(None) };
+        let public = self.releases.with_file_name(RELEASES);
+        let releases = if is_private { &public } else { &self.releases };
+        let index = PublishedIndex { disk: &*self.disk, releases, history: self.ledger.history() };
+        let residents = index.residents(*since, plan.period);
+        let weigher =
+            residents.map(|folder| self.weighers.of((&*self.disk, folder), census, &plan.codes));
+        // The loss of an earlier month's residents stops no series.
+        if plan.is_series() {
+            Ok(unless_lost(weigher.transpose())?.flatten())
+        } else {
+            weigher.transpose()
+        }
+    }
+
+    /// Writes all files of a product but its manifest. Returns why it has no figures of the population, if it has none.
+    pub(super) fn write_product(
+        &self,
+        draft: &Draft<'_>,
+        publication: &mut Publication,
+        Product { plan, grid, growth, weigher, page }: Product<'_>,
+    ) -> Result<Option<String>> {
+        let Publication { manifest, sheet, metrics, .. } = &mut *publication;
+        draft.write_cells(sheet, grid.as_ref(), &plan.codes, manifest)?;
+        self.attached.iter().try_for_each(|(name, bytes)| draft.write(name, bytes, manifest))?;
+        let basis = (self.census.as_ref().map(|(census, _)| census), weigher);
+        let (weighted, unweighted) = write_weighted(draft, (plan, sheet), basis, manifest)?;
+        *metrics = match grid {
+            Some(grid) => {
+                publish::metrics(plan, &grid.with_hidden_neighbours(sheet, manifest), manifest)
+            }
+            None => publish::metrics(plan, sheet, manifest),
+        };
+        if let Some(growth) = growth {
+            let days = growth.baselines.add_with_days(manifest.method, sheet, metrics);
+            if *metrics != Metrics::default() {
+                draft.write(BaselineDays::FILE, &days.to_json()?, manifest)?;
+            }
+        }
+        self.market_shares.inspect(|shares| publish::on_all_networks(shares, sheet, metrics));
+        if *metrics != Metrics::default() {
+            draft.write(Metrics::FILE, &metrics.to_csv()?, manifest)?;
+        }
+        let page = page((publication, weighted.as_ref()), self.ledger.history());
+        draft.write("report.html", page.as_bytes(), &mut publication.manifest)?;
+        Ok(unweighted)
+    }
+
     /// The version of the corrections for what a plan publishes. An answer that is extended or topped up keeps its
     /// own, so that its people keep their weighted figure. Among releases, only those of stays have corrected counts,
     /// and that of the residents says how the weights that rest on it are made.
-    fn corrections_of(&self, plan: &PrivatePlan) -> Result<Option<u32>> {
+    pub(super) fn corrections_of(&self, plan: &PrivatePlan) -> Result<Option<u32>> {
         if let Some(earlier) = &plan.extends {
             return Ok(corrections::version_of(&earlier.manifest));
         }
@@ -252,7 +288,7 @@ impl Executor<'_> {
     }
 
     /// Notes in `codes_hash` what decides the figures besides the code lists.
-    fn record_methods(&self, corrected_by: Option<u32>, manifest: &mut Manifest) {
+    pub(super) fn record_methods(&self, corrected_by: Option<u32>, manifest: &mut Manifest) {
         self.web.as_ref().inspect(|method| method.record_in(manifest));
         manifest.record_markings(self.markings);
         self.days_of_night_homes.inspect(|days| manifest.record_night_homes(*days));
@@ -260,7 +296,7 @@ impl Executor<'_> {
     }
 
     /// Lays out what was drawn, and completes its manifest. A sheet that lacks its hidden cells comes with their grid.
-    fn tabulate(
+    pub(super) fn tabulate(
         &mut self,
         released: &Released,
         growth: Option<&Growth>,
@@ -300,7 +336,7 @@ impl Executor<'_> {
     }
 
     /// Draws what was counted; where that is the first of two steps, `count` has the second.
-    fn draw(
+    pub(super) fn draw(
         &mut self,
         (plan, sealed): (PrivatePlan, Option<Sealed>),
         receipt: ledger::Receipt,
@@ -339,7 +375,12 @@ impl Executor<'_> {
     }
 
     /// The entry of a new release; unless it answers a question, it supersedes the current one of its month.
-    fn entry(&self, charge: &ChargeId, own: &Manifest, digest: String) -> ledger::Publication {
+    pub(super) fn entry(
+        &self,
+        charge: &ChargeId,
+        own: &Manifest,
+        digest: String,
+    ) -> ledger::Publication {
         let history = self.ledger.history();
         let paid = history.charges().into_iter().rfind(|it| it.charge.id == *charge);
         let current = paid.and_then(|it| versions(history, &it.charge, &own.id).pop());
@@ -421,7 +462,7 @@ fn check_approved(history: &History, request: &ChargeRequest) -> Result<()> {
 const PUBLISHED_MOST: u64 = 50_000;
 
 /// The bytes that a release of a plan takes at most, about: 64 kB, and 100 a row.
-fn disk_space(plan: &PrivatePlan, lists_hidden: bool) -> usize {
+pub(super) fn disk_space(plan: &PrivatePlan, lists_hidden: bool) -> usize {
     let cells = plan.marginals().map(|(family, marginal)| {
         let is_sparse = !lists_hidden || plan.lists_only_published(family, marginal);
         plan.cells(family, marginal).min(if is_sparse { PUBLISHED_MOST } else { u64::MAX })
@@ -543,7 +584,7 @@ fn write_weighted(
     Ok((Some(weighted), None))
 }
 
-fn charge_refused(cause: ChargeError) -> Error {
+pub(super) fn charge_refused(cause: ChargeError) -> Error {
     match cause {
         ChargeError::Overspent(cause) => budget_spent(&cause),
         ChargeError::Ledger(cause) => ledger_error(&cause),

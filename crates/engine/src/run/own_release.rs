@@ -21,7 +21,7 @@ use planning::partner::Partner;
 use planning::party::{Party, of_access};
 use planning::plan::PrivatePlan;
 use planning::policy::{Approval, Policy};
-use vault::Snapshot;
+use vault::{Snapshot, Vault};
 
 impl Run<'_> {
     /// The partners who get a release for a month: each has a zone, a share, and the product in its agreement.
@@ -64,13 +64,7 @@ impl Run<'_> {
             return publish::read(&Machine, &answers.join(it.release), &it.manifest_hash)
                 .map(Outcome::stored);
         }
-        let policy = self.own_policy()?;
-        let own = policy.product(OWN_PRODUCT)?;
-        grounded::check(self.instance, own, (&plan, &snapshot))?;
-        if !self.partial {
-            grounded::check_decided(&vault, own.product.view, period)?;
-            grounded::check_days((own, policy.approval), &snapshot, self.today())?;
-        }
+        self.check_own_grounds(&vault, &plan, &snapshot)?;
         let plan = PublishedIndex { disk: &Machine, releases: &answers, history }
             .current(&plan, reason.is_some())?;
         self.release_product(
@@ -79,6 +73,23 @@ impl Run<'_> {
             ledger,
             (partner, reason.unwrap_or_default(), &super::Batch::default()),
         )
+    }
+
+    /// Refuses a month of which too little was loaded.
+    pub(super) fn check_own_grounds(
+        &self,
+        vault: &Vault,
+        plan: &PrivatePlan,
+        snapshot: &Snapshot,
+    ) -> Result<()> {
+        let policy = self.own_policy()?;
+        let product = policy.product(OWN_PRODUCT)?;
+        grounded::check(self.instance, product, (plan, snapshot))?;
+        if !self.partial {
+            grounded::check_decided(vault, product.product.view, snapshot.period)?;
+            grounded::check_days((product, policy.approval), snapshot, self.today())?;
+        }
+        Ok(())
     }
 
     /// Whether a partner's release of a month was ever charged, even if it was then interrupted, withdrawn or lost.
@@ -97,6 +108,13 @@ impl Run<'_> {
         });
         if was_written || charges.is_empty() {
             return Ok(was_written);
+        }
+        // An interrupted round has the plan of all its members, but it charged exactly this partner's budget.
+        let budget = self.own_budget(partner, period)?;
+        if charges.iter().any(|charged| {
+            history.is_open(&charged.charge.id) && charged.charge.cost() == Some(budget)
+        }) {
+            return Ok(true);
         }
         let (_reading, vault) = self.vault()?;
         let hash = PlanHash(self.own_plan(partner, &vault.snapshot(period)?)?.hash()?).to_string();
@@ -142,22 +160,34 @@ impl Run<'_> {
     }
 
     fn own_plan(&self, partner: &Partner, snapshot: &Snapshot) -> Result<PrivatePlan> {
-        let is_own = |it: &&OwnZone| {
-            it.partner.as_ref() == Some(&partner.name) && partner.sees(it, &snapshot.geography)
-        };
-        // A product counts the zones that belong to nobody.
-        let zones =
-            snapshot.zones.iter().filter(is_own).map(|it| OwnZone { partner: None, ..it.clone() });
-        let own = Snapshot { zones: zones.collect(), ..snapshot.clone() };
-        if own.zones.is_empty() {
+        let zones = zones_of(partner, snapshot);
+        if zones.is_empty() {
             return Err(Error::input(
                 Code::I53,
                 format!("{} has no zone of its own", partner.name),
             )
             .remedy("add one with `quorate zones add --partner`; nothing was charged"));
         }
-        self.own_policy()?
-            .plan(OWN_PRODUCT, &own, None)?
-            .priced_at(self.own_budget(partner, snapshot.period)?)
+        self.plan_of_zones(&zones, snapshot, self.own_budget(partner, snapshot.period)?)
     }
+
+    pub(super) fn plan_of_zones<'zones>(
+        &self,
+        zones: impl IntoIterator<Item = &'zones OwnZone>,
+        snapshot: &Snapshot,
+        budget: Budget,
+    ) -> Result<PrivatePlan> {
+        // A product counts the zones that belong to nobody.
+        let zones = zones.into_iter().map(|zone| OwnZone { partner: None, ..zone.clone() });
+        let snapshot = Snapshot { zones: zones.collect(), ..snapshot.clone() };
+        self.own_policy()?.plan(OWN_PRODUCT, &snapshot, None)?.priced_at(budget)
+    }
+}
+
+/// The zones that belong to a partner, and lie within its agreement.
+pub(super) fn zones_of(partner: &Partner, snapshot: &Snapshot) -> Vec<OwnZone> {
+    let is_of_partner = |zone: &&OwnZone| {
+        zone.partner.as_ref() == Some(&partner.name) && partner.sees(zone, &snapshot.geography)
+    };
+    snapshot.zones.iter().filter(is_of_partner).cloned().collect()
 }

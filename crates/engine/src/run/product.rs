@@ -9,6 +9,7 @@ use planning::plan::PrivatePlan;
 use planning::policy::{Approval, Policy};
 use publication::{Period, Publication};
 use vault::instance::Instance;
+use vault::population::Census;
 use vault::{Snapshot, Vault};
 
 use super::allocation::priced;
@@ -130,16 +131,38 @@ impl Run<'_> {
         ledger: Ledger,
         (partner, reason, batch): (&Partner, &str, &Batch<'_>),
     ) -> Result<Outcome> {
-        let (product, period) = (&plan.subject, plan.period);
+        let (census, page) =
+            (self.census_for(vault, snapshot, &plan)?, self.page_of_product(vault, snapshot)?);
+        let asked = Asked { partner, census, page: Some(&page), reason, growth, batch };
+        self.release((vault, snapshot), plan, ledger, asked)
+    }
+
+    /// The census that weights a plan, and the first month whose residents may be held against it.
+    pub(super) fn census_for(
+        &self,
+        vault: &Vault,
+        snapshot: &Snapshot,
+        plan: &PrivatePlan,
+    ) -> Result<Option<(Census, Period)>> {
+        let period = plan.period;
         // The residents of a month are published after it, so its series takes the newest of the 13 months before.
         let since = if plan.is_series() {
             (0..13).try_fold(period, |month, _| month.before())?
         } else {
             self.residents_since(period)
         };
-        let census = vault.population()?.map(|it| (it.census(&snapshot.geography), since));
-        let (title, names) = (format!("{product} {}", snapshot.period), vault.names()?);
-        let page = |(release, weighted): Figures<'_>, history: &History| {
+        Ok(vault.population()?.map(|it| (it.census(&snapshot.geography), since)))
+    }
+
+    /// What writes `report.html` of a month's releases.
+    pub(super) fn page_of_product(
+        &self,
+        vault: &Vault,
+        snapshot: &Snapshot,
+    ) -> Result<impl Fn(Figures<'_>, &History) -> String> {
+        let (period, names) = (snapshot.period, vault.names()?);
+        Ok(move |(release, weighted): Figures<'_>, history: &History| {
+            let title = format!("{} {period}", release.manifest.product);
             let account = Account {
                 instance: &self.instance.config.name,
                 program: self.program,
@@ -159,9 +182,7 @@ impl Run<'_> {
                 &snapshot.holidays,
                 account,
             ))
-        };
-        let asked = Asked { partner, census, page: Some(&page), reason, growth, batch };
-        self.release((vault, snapshot), plan, ledger, asked)
+        })
     }
 
     /// The release of a product that covers the loaded days already.

@@ -6,7 +6,7 @@ use std::time::Instant;
 use error::{Code, Error, Result};
 use ledger::disk::Machine;
 use ledger::{ChargeRequest, History, Ledger, PlanHash};
-use measurement::count::Counting;
+use measurement::count::{Counting, Sealed};
 use planning::plan::PrivatePlan;
 use privacy::SystemEntropy;
 use publication::Period;
@@ -22,6 +22,9 @@ use crate::governance::rules;
 use planning::partner::Partner;
 use planning::party::Who;
 
+/// Gives the exact aggregates of a plan; none if the count stopped.
+type Count<'counter> = &'counter dyn Fn(&PrivatePlan, Counting) -> Result<Option<Sealed>>;
+
 impl Run<'_> {
     /// Passes a plan to the release executor.
     pub(super) fn release(
@@ -29,10 +32,37 @@ impl Run<'_> {
         (vault, snapshot): (&Vault, &Snapshot),
         plan: PrivatePlan,
         ledger: Ledger,
-        asked: Asked<'_>,
+        mut asked: Asked<'_>,
     ) -> Result<Outcome> {
+        let (growth, asked_page) = (asked.growth.take(), asked.page);
+        self.execute((vault, snapshot), &plan.clone(), ledger, asked, |executor, request, count| {
+            // The page is made last, so that a release is published on a tick too, however long its noise took.
+            let begun = Instant::now();
+            let page = |release: Figures<'_>, history: &History| {
+                let text = asked_page.map(|page| page(release, history)).unwrap_or_default();
+                (self.pace)(begun);
+                text
+            };
+            executor.release_days(
+                (plan, growth.as_deref()),
+                request,
+                count,
+                asked_page.and(Some(&page)),
+            )
+        })
+    }
+
+    /// Gives `work` the executor of a plan, the request for its charge, and what counts it.
+    pub(super) fn execute<T>(
+        &self,
+        (vault, snapshot): (&Vault, &Snapshot),
+        plan: &PrivatePlan,
+        ledger: Ledger,
+        asked: Asked<'_>,
+        work: impl FnOnce(&mut Executor<'_>, ChargeRequest, Count<'_>) -> Result<T>,
+    ) -> Result<T> {
         let hash = plan.hash()?;
-        let mut request = self.request((&plan, snapshot), hash, &asked.partner.name)?;
+        let mut request = self.request((plan, snapshot), hash, &asked.partner.name)?;
         // Whatever is measured for a partner comes out of its share, and is kept from everybody else.
         if matches!(asked.partner.who, Who::Party(_)) {
             request.subject = ledger::Subject::Question;
@@ -43,7 +73,7 @@ impl Run<'_> {
             SystemEntropy::new().map_err(|cause| Error::fault_from(Code::F07, cause))?;
         let attached = if plan.is_question() { Vec::new() } else { self.evidence()?.files() };
         let mut executor = Executor {
-            calibrated: self.calibrated(ledger.history(), (&plan, snapshot))?,
+            calibrated: self.calibrated(ledger.history(), (plan, snapshot))?,
             attached: &attached,
             market_shares: self
                 .policy
@@ -60,7 +90,7 @@ impl Run<'_> {
             weighers: Arc::clone(&asked.batch.weighers),
             missing: snapshot.missing(plan.view),
             places: snapshot.places(plan.view),
-            outages: outages::Lost::of(vault, snapshot, &plan)?,
+            outages: outages::Lost::of(vault, snapshot, plan)?,
             // Later questions refer to the cells of an answer by their positions.
             lists_hidden: self.policy.lists_hidden_cells(),
             web: plan
@@ -70,7 +100,7 @@ impl Run<'_> {
                 .then(|| vault.web_method(plan.period, &snapshot.sites)),
             markings: vault.manifest().exclusions.markings(),
             days_of_night_homes: (!plan.is_question()
-                && measurement::count::reads_night_homes(&plan, snapshot))
+                && measurement::count::reads_night_homes(plan, snapshot))
             .then_some(snapshot.stays.days.len()),
             synthetic: self.instance.config.synthetic,
             records: snapshot.homes.clone(),
@@ -88,20 +118,7 @@ impl Run<'_> {
             plan.calibration_rho().filter(|_| executor.calibrated.first() == Counting::Thinning);
         let (batch, due) = (asked.batch, request.cost.into());
         let counter = Counter { run: self, batch, vault, snapshot, key, due, calibrates };
-        let count = |plan: &PrivatePlan, counting| counter.count(plan, counting);
-        // The page is made last, so that a release is published on a tick too, however long its noise took.
-        let begun = Instant::now();
-        let page = |release: Figures<'_>, history: &History| {
-            let text = asked.page.map(|it| it(release, history)).unwrap_or_default();
-            (self.pace)(begun);
-            text
-        };
-        executor.release_days(
-            (plan, asked.growth.as_deref()),
-            request,
-            count,
-            asked.page.and(Some(&page)),
-        )
+        work(&mut executor, request, &|plan, counting| counter.count(plan, counting))
     }
 
     pub(crate) fn request(
@@ -135,4 +152,13 @@ pub(super) struct Asked<'asked> {
     pub(super) growth: Option<Box<Growth>>,
     /// The products that follow it.
     pub(super) batch: &'asked Batch<'asked>,
+}
+
+impl<'asked> Asked<'asked> {
+    pub(super) const fn without_page(
+        partner: &'asked Partner,
+        batch: &'asked Batch<'asked>,
+    ) -> Self {
+        Self { partner, census: None, page: None, reason: "", growth: None, batch }
+    }
 }

@@ -3,22 +3,46 @@
 use privacy::{Budget, Delta, Rho};
 
 use super::PrivatePlan;
-use error::Result;
+use error::{Code, Error, Result};
 
 impl PrivatePlan {
     /// The plan with every price in the same proportion, so that together they are `budget`, rounded down.
     ///
     /// # Errors
     /// As [`Self::cost`].
-    pub fn priced_at(mut self, budget: Budget) -> Result<Self> {
+    pub fn priced_at(self, budget: Budget) -> Result<Self> {
+        // A price is a billionth at least. Where a small share raises some to that, the others pay for it.
+        let mut target = budget;
+        loop {
+            let plan = self.clone().scaled_to(target)?;
+            let excess = plan.cost()?.rho.checked_sub(budget.rho).unwrap_or_default();
+            match target.rho.checked_sub(excess) {
+                _ if excess.nano() == 0 => return Ok(plan),
+                Some(rho) => target.rho = rho,
+                None => {
+                    let error = Error::policy(
+                        Code::P05,
+                        format!("rho {} is too little for {}", budget.rho, self.subject),
+                    );
+                    return Err(
+                        error.remedy("give the partner a larger share; nothing was charged")
+                    );
+                }
+            }
+        }
+    }
+
+    fn scaled_to(mut self, budget: Budget) -> Result<Self> {
         let before = self.cost()?;
         let part = |own: u64, now: u64, before: u64| {
             let scaled = (u128::from(own) * u128::from(now)).checked_div(before.into());
             scaled.and_then(|it| u64::try_from(it).ok()).unwrap_or_default()
         };
         let rho = |it: &mut Rho| {
-            *it = Rho::from_nano(part(it.nano(), budget.rho.nano(), before.rho.nano()))
-                .unwrap_or_default();
+            *it = Rho::from_nano(
+                part(it.nano(), budget.rho.nano(), before.rho.nano()).max(it.nano().min(1)),
+            )
+            .unwrap_or_default();
         };
         let delta = |it: &mut Delta| {
             *it = Delta::from_atto(part(it.atto(), budget.delta.atto(), before.delta.atto()))

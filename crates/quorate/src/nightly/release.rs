@@ -49,6 +49,12 @@ impl Night<'_> {
         }
         let mut due = Vec::new();
         self.step("release", |_| partners_due(run, loads).map(|it| due = it).map(|()| None));
+        if self.mode == Mode::Act {
+            self.step("release", |night| {
+                // After a failed round, nobody is charged for a worse release of their own.
+                night.rounds(run, &mut due).inspect_err(|_| due.clear())
+            });
+        }
         for (partner, period) in due {
             self.step("release", |night| {
                 let step = night
@@ -60,6 +66,29 @@ impl Night<'_> {
                 }))
             });
         }
+    }
+
+    /// Finishes a round that was interrupted, and measures a new one for each month. Its members leave `due`.
+    fn rounds(&self, run: &Run<'_>, due: &mut Vec<(Partner, Period)>) -> Result<Option<Step>> {
+        let mut released = run.finish_rounds()?;
+        for of_month in due.chunk_by(|(_, first), (_, second)| first == second) {
+            let (partners, months): (Vec<Partner>, Vec<Period>) = of_month.iter().cloned().unzip();
+            let (digest, _postponed) = (code_hash()?, Postponed::begin());
+            released
+                .extend(Run { partial: true, ..again(run, &digest)? }.round(&partners, months[0])?);
+        }
+        for release in &released {
+            let manifest = &release.outcome.publication.manifest;
+            due.retain(|(partner, period)| {
+                partner.name != release.partner || period.to_string() != manifest.period
+            });
+            Trail::of(&self.instance.root)
+                .note(Happened::Charged, None, None, Some(&manifest.id))
+                .map_err(of_access)?;
+        }
+        let members = released.len();
+        Ok((members > 0)
+            .then(|| self.did(format!("zones of {members} partners: released in one round"))))
     }
 
     fn for_partner(&self, run: &Run<'_>, partner: &Partner, period: Period) -> Result<Step> {

@@ -41,9 +41,25 @@ pub(super) fn run(
         }
         None => run.partners_with_zones(period),
     };
+    let is_round = named.is_none() && how.correction.is_none();
+    let mut of_round =
+        match if is_round { run.round(&partners, period) } else { run.finish_rounds() } {
+            // Too little is loaded, so nothing was charged. Each partner's own release says so below.
+            Err(cause) if cause.code() == Code::I53 => Vec::new(),
+            released => released?,
+        };
     let mut outcomes = Vec::new();
     for partner in partners {
-        match run.for_partner(&partner, period, how.correction) {
+        let position = of_round.iter().position(|release| {
+            release.partner == partner.name
+                && release.outcome.publication.manifest.period == period.to_string()
+                && how.correction.is_none()
+        });
+        let outcome = match position {
+            Some(position) => Ok(of_round.swap_remove(position).outcome),
+            None => run.for_partner(&partner, period, how.correction),
+        };
+        match outcome {
             // One partner's spent share holds up no other.
             Err(cause) if named.is_none() && cause.kind() != Kind::Fault => {
                 Output::note(&format!("the zones of {} were not released: {cause}", partner.name));
