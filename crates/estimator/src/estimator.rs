@@ -1,6 +1,7 @@
 //! Answers a request: `lookup` picks the tables, `count` reads and adds their cells, `ratios` divides, and `compare`
 //! sets them against another period or place.
 
+mod all_partners;
 mod catchment;
 mod compare;
 mod count;
@@ -8,6 +9,7 @@ mod crowds_next_door;
 mod lookup;
 mod neighbours;
 mod other_tables;
+mod rates;
 mod ratios;
 mod shared_audiences;
 mod silent_crowds;
@@ -136,6 +138,7 @@ impl<'published> Estimator<'published> {
             (Formula::Counted(_), Form::Count) => self.fullest_count(request),
             (Formula::Counted(_), Form::Share) => self.shares(request),
             (Formula::Counted(_), Form::Index) => self.indexes(request),
+            (Formula::Counted(_), Form::PerResident) => self.rates(request),
         }
     }
 }

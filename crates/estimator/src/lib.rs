@@ -38,7 +38,7 @@ pub use self::measure::Measure;
 pub use self::model::Model;
 pub use self::published::{Basis, Cell, Measured, Published, Selection, Table};
 pub use self::quantity::{Quantity, Source};
-pub use self::request::{Against, Filter, Form, Request, When};
+pub use self::request::{Against, Filter, Form, Request, When, far_end_of};
 pub use self::sheet::SheetTable;
 
 /// The standard deviations on each side of a range that holds 95 times in 100.

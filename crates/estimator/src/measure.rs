@@ -211,6 +211,7 @@ measures! {
     "People who are in a place at one instant, residents included: at an hour of an average day, or of a date."
     => Counted Counted {
         readings: &[read("present_population", AVERAGE_DAY), read("daily_presence", PEOPLE_COLUMN)],
+        also_adds_over: &[D::PresentIn, D::PresentLad],
         ..DAILY
     };
 
@@ -286,7 +287,7 @@ measures! {
     };
 
     DAILY_VISITORS "daily_visitors", Count, PLACES,
-    "Visitors on an average day; by hour or part of the day, those who are there then."
+    "Visitors on an average day; by hour or part of the day, those who are there then. Of several places, a person counts in each."
     => Counted Counted {
         readings: &[
             read("footfall", AVERAGE_DAY),
@@ -296,6 +297,7 @@ measures! {
             read("zone_footfall", ROWS).by(DAY),
         ],
         parts: &[D::Dwell],
+        also_adds_over: &[D::PresentIn],
         ..DAILY
     };
 
@@ -304,8 +306,21 @@ measures! {
     => Counted Counted {
         readings: &[read("footfall", AVERAGE_DAY).by(&[D::Hour]), read("zone_footfall", AVERAGE_DAY).by(&[D::Hour])],
         parts: &[D::Hour],
+        also_adds_over: &[D::PresentIn],
         ..DAILY
     };
+
+    SHARED_PEOPLE "shared_people", People, &[D::PresentIn, D::PresentLad],
+    "Different people who were seen to stay both in a place and in another one, residents included."
+    => Counted Counted { readings: &[read("cross_visit", PEOPLE_COLUMN)], ..DIFFERENT };
+
+    FOREIGN_VISITORS "foreign_visitors", People, &[D::PresentIn, D::PresentLad],
+    "Phones from abroad on this network alone, by their main destination; unless day trips are chosen, those that stayed a night."
+    => Counted Counted { readings: &[read("inbound", PEOPLE_COLUMN)], parts: &[D::Mcc], ..DIFFERENT };
+
+    FOREIGN_NIGHTS "foreign_nights", Count, &[D::PresentIn, D::PresentLad],
+    "The nights that phones from abroad spent on this network, by their main destination."
+    => Counted Counted { readings: &[read("inbound", "nights")], parts: &[D::Mcc, D::PresentIn, D::PresentLad], ..ADDED };
 
     TRIPS "trips", Count, ORIGINS,
     "Ways from one stay to the next, 500 m or more away; most of those under 2 km are missed."
@@ -361,7 +376,7 @@ measures! {
     };
 
     SHARED_AUDIENCE "shared_audience", People, &[D::Site],
-    "Different people who used both a site and another one, `also_site`; a share is of the first site's audience."
+    "Different people who used both a site and another one; a share is of the first site's audience."
     => Counted Counted { readings: &[read("web_cross_visit", PEOPLE_COLUMN)], ..DIFFERENT };
 
     DAILY_AUDIENCE "daily_audience", Count, SITES,
@@ -445,6 +460,18 @@ impl Measure {
         products.sort_unstable();
         products.dedup();
         products
+    }
+
+    /// Whether its figures may be put together over the labels of a key.
+    #[must_use]
+    pub fn adds_over(&self, key: Dimension) -> bool {
+        self.counted().adds_over(key)
+    }
+
+    /// Whether it is of an average day, so that periods of any length compare.
+    #[must_use]
+    pub fn is_of_average_day(&self) -> bool {
+        self.counted().over_days == OverDays::Mean
     }
 
     /// Its cells, or those of its dividend.

@@ -10,7 +10,7 @@ use publication::Period;
 use publication::dimension::Dimension;
 use serde::Serialize;
 
-pub(crate) use self::fields::far_end_of;
+pub use self::fields::far_end_of;
 use crate::measure::{Formula, Measure, OverDays};
 use crate::published::Basis;
 
@@ -71,6 +71,8 @@ pub enum Form {
     Share,
     /// The share of an age, gender or home, over its share among everybody.
     Index,
+    /// For each 100 adults who live in the homes that are named, or else in the place.
+    PerResident,
 }
 
 /// The other side of a comparison.
@@ -172,6 +174,15 @@ impl Request {
         self.by.iter().copied().chain(filtered)
     }
 
+    /// The key whose residents divide a rate: the home where there is one, and else the first place.
+    pub(crate) fn key_of_residents(&self) -> Option<Dimension> {
+        let places = || self.keys().filter(|key| key.level().is_some());
+        let key = places().find(|key| key.is_home());
+        key.or_else(|| places().find(|key| self.measure.subjects.contains(key)))
+            .or_else(|| places().next())
+            .filter(|_| *self.measure != crate::measure::RESIDENTS)
+    }
+
     pub(crate) fn labels_of(&self, key: Dimension) -> Option<&[String]> {
         self.filters
             .iter()
@@ -221,6 +232,10 @@ impl Request {
             } else {
                 parts.join(", ")
             }));
+        }
+        if self.form == Form::PerResident && !(is_counted && self.key_of_residents().is_some()) {
+            return Err(refusal(format!("`{name}` has no rate for each resident here"))
+                .allowed("a count by or for a home, a district or a local authority"));
         }
         let has_group = self.keys().any(Dimension::partitions_people);
         if self.form == Form::Index && !(is_counted && has_group && !counted.index_bases.is_empty())

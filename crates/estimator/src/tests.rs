@@ -5,3 +5,4 @@ mod hidden;
 mod one_number;
 mod operator;
 mod requests;
+mod totals_and_rates;

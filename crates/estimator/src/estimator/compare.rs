@@ -77,10 +77,18 @@ impl<'published> Estimator<'published> {
         if !matches!(now.when, When::Days(_)) {
             now.when = When::Month(month);
         }
+        // Both periods are weighted to one census, so a rate changes as its count does, calendar and all.
+        let is_rate = now.form == crate::Form::PerResident;
+        if is_rate && !matches!(against, Against::Subject(_)) {
+            now.form = crate::Form::Count;
+        }
         let other = match against {
             Against::Subject(filter) => {
                 let mut other = now.clone();
-                other.filters.retain(|named| !request.measure.subjects.contains(&named.key));
+                other.filters.retain(|named| {
+                    !request.measure.subjects.contains(&named.key)
+                        || named.key.role() != filter.key.role()
+                });
                 other.only(filter.key, &filter.labels)
             }
             Against::When(when) => now.clone().during(when.clone()),
@@ -107,7 +115,7 @@ impl<'published> Estimator<'published> {
                 let pair = pairs.get(&estimate.labels).filter(|pair| pair.before.value() > 0.0)?;
                 // The pair gives the change, but the figure that is shown gives its size.
                 let lacks_days = matches!(&now.when, When::Days(days) if pair.days.is_some_and(|compared| compared < days.len()));
-                let size = if lacks_days { &pair.now } else { estimate.published()? };
+                let size = if lacks_days && !is_rate { &pair.now } else { estimate.published()? };
                 Some(Change::new(size.value(), pair, estimate.unit))
             };
             estimate.comparison = Some(match &pairs {

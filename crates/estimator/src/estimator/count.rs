@@ -6,6 +6,7 @@ use error::Result;
 use publication::dimension::Dimension;
 use publication::{ANY, Manifest};
 
+use super::all_partners::AllPartners;
 use super::visitors::Division;
 use super::{Estimator, Layout};
 use crate::estimate::{Answer, Estimate, State, Support, mean};
@@ -70,13 +71,17 @@ impl<'published> Estimator<'published> {
                 groups[position].1.push(cell);
             }
         }
-        let add_up = |(labels, parts)| add_up(request, newest, &found, labels, parts);
-        answer.estimates.extend(groups.into_iter().map(add_up));
-        if newest.is_of_pairs()
-            && answer.estimates.iter().any(|sum| !sum.lacks_parts)
-            && self.lies_partly_in_pools(request, newest)?
-        {
-            answer.estimates.iter_mut().for_each(|sum| sum.lacks_parts = true);
+        let is_of_pairs = is_summed && newest.is_of_pairs();
+        let partners = if is_of_pairs { AllPartners::of(self, request, newest)? } else { None };
+        let are_whole = partners
+            .map(|partners| partners.are_whole(groups.iter().map(|(_, parts)| &parts[..])))
+            .unwrap_or_default();
+        let lies_in_pools = is_of_pairs && self.lies_partly_in_pools(request, newest)?;
+        for (position, (labels, parts)) in groups.into_iter().enumerate() {
+            let has_every_partner = are_whole.get(position) == Some(&true);
+            let mut sum = add_up(request, newest, &found, has_every_partner, labels, parts);
+            sum.lacks_parts |= lies_in_pools && !has_every_partner;
+            answer.estimates.push(sum);
         }
         Ok(Some(answer))
     }
@@ -263,6 +268,7 @@ fn add_up(
     request: &Request,
     layout: &Layout<'_>,
     found: &BTreeSet<(Dimension, String)>,
+    has_every_partner: bool,
     labels: Vec<String>,
     mut parts: Vec<Estimate>,
 ) -> Estimate {
@@ -282,8 +288,9 @@ fn add_up(
         filter.labels.iter().any(|label| !found.contains(&(filter.key, label.clone())))
     };
     let lacks_label = summed.iter().filter(is_needed).any(is_absent);
-    let mut lacks_pairs =
-        layout.is_of_pairs() && !has_all_pairs(layout, &added, &summed, parts.len());
+    let mut lacks_pairs = layout.is_of_pairs()
+        && !has_every_partner
+        && !has_all_pairs(layout, &added, &summed, parts.len());
     if lacks_pairs && let Some(hidden) = hidden_pairs(request, layout, parts.len()) {
         parts.extend(hidden);
         lacks_pairs = false;

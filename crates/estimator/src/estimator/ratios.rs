@@ -14,6 +14,19 @@ use crate::quantity::{Quantity, Source};
 use crate::request::{Request, When, are_alike};
 
 impl<'published> Estimator<'published> {
+    /// Whether a table has what a request divides by; true of a measure that is no quotient.
+    ///
+    /// # Errors
+    /// A fault when a release cannot be read.
+    pub fn has_divisors(&self, request: &Request) -> Result<bool> {
+        let crate::measure::Formula::Quotient(quotient) = &request.measure.formula else {
+            return Ok(true);
+        };
+        let of_divisors =
+            request.without(|key| quotient.over_all_sites && is_site(key)).of(quotient.over);
+        Ok(of_divisors.check().is_ok() && !self.choose(&of_divisors, None)?.is_empty())
+    }
+
     pub(super) fn quotients(
         &self,
         request: &Request,

@@ -86,7 +86,12 @@ impl Request {
             return Err(refusal("there are too many breakdowns")
                 .allowed(format!("{BREAKDOWNS_MAX} at most")));
         }
-        let forms = [("count", Form::Count), ("share", Form::Share), ("index", Form::Index)];
+        let forms = [
+            ("count", Form::Count),
+            ("share", Form::Share),
+            ("index", Form::Index),
+            ("per_resident", Form::PerResident),
+        ];
         request.form = chosen("form", single("form")?, &forms)?;
         request.basis = chosen(
             "basis",
@@ -119,6 +124,14 @@ fn chosen<T: Copy + Default>(field: &str, text: Option<&str>, choices: &[(&str, 
     })
 }
 
+impl std::str::FromStr for When {
+    type Err = error::Error;
+
+    fn from_str(text: &str) -> Result<Self> {
+        when(text)
+    }
+}
+
 /// A month, a week, a date or a span of dates.
 fn when(text: &str) -> Result<When> {
     let week = || {
@@ -147,7 +160,8 @@ fn when(text: &str) -> Result<When> {
 }
 
 /// The key of the place in which a trip ends, or a commuter works.
-pub(crate) fn far_end_of(key: Dimension) -> Option<Dimension> {
+#[must_use]
+pub fn far_end_of(key: Dimension) -> Option<Dimension> {
     use Dimension as D;
     match key {
         D::Origin => Some(D::Destination),

@@ -148,6 +148,7 @@ impl Writer<'_> {
         match self.request.form {
             Form::Share => Unit::Percent,
             Form::Index => Unit::Index,
+            Form::PerResident => Unit::Mean,
             _ => self.request.measure.unit,
         }
     }
@@ -215,6 +216,7 @@ impl Writer<'_> {
         let value = match self.request.form {
             Form::Share => "share",
             Form::Index => "index",
+            Form::PerResident => "per_100_residents",
             _ => self.request.measure.name,
         };
         fields.extend([value, "low", "high"].map(|name| Field::new(name, kind.clone(), true)));

@@ -119,6 +119,7 @@ impl Published for Readable {
             None if key == Dimension::Site || key.is_second_site() => {
                 self.facts.site_labels.get(code).cloned()
             }
+            None if key == Dimension::Mcc => reference::country_of_mcc(code).map(str::to_owned),
             None => None,
         }
     }
