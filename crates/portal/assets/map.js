@@ -121,11 +121,11 @@
     if (land.towns.length || !box.dataset.streets) names(own);
     const isOfZones = drawn.length || data.zones.some(it => !it.link) || !counted.length;
     const framed = [[sketched, 0.5], [lines, data.lines.length < 12 ? 0.4 : 0.12], data.is_catchment ? [[...chosen, ...zones, ...counted], 0.08] : [chosen, 0.6], [isOfZones ? [...zones, ...drawn.flat()] : [], drawn.length ? 0.2 : 0.8], [counted, 0.02], [covered, 0]];
-    const [corners, margin] = framed.find(it => it[0].length) ?? [[[0, 0]], 0], kept = views.get(box.id);
+    const [corners, margin] = framed.find(it => it[0].length) ?? [[[0, 0]], 0], kept = views.get(box.id + data.chosen);
     const frame = () => map.fitBounds(L.latLngBounds(corners).pad(margin), { animate: false, maxZoom: box.dataset.streets ? 16 : 14 });
     if (kept) map.setView(...kept, { animate: false }); else frame();
     map.fire("zoomend").fire("moveend");
-    map.on("moveend", () => views.set(box.id, [map.getCenter(), map.getZoom()]));
+    map.on("moveend", () => views.set(box.id + data.chosen, [map.getCenter(), map.getZoom()]));
     if (box.dataset.streets) {
       // The figures stay readable if the streets cannot be had.
       await import(`/assets/streets.js${version}`).then(it => it.addStreets(map, box)).catch(console.error);

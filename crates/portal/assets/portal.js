@@ -9,11 +9,14 @@ function updater(form) {
   const load = async () => {
     do {
       isStale = false;
-      const address = `${form.getAttribute("action")}?${new URLSearchParams(new FormData(form))}`;
+      const address = `${form.getAttribute("action")}?${new URLSearchParams([...new FormData(form)].filter(([, value]) => value))}`;
       const response = await fetch(address).catch(() => null);
       // The session has ended, or the page is refused: the page itself says why.
       if (!response?.ok || response.redirected) return location.assign(address);
-      replace(new DOMParser().parseFromString(await response.text(), "text/html"));
+      const text = await response.text();
+      // A form may be among the parts, and must not lose what was chosen meanwhile.
+      if (isStale && form.querySelector("[data-part]")) continue;
+      replace(new DOMParser().parseFromString(text, "text/html"));
       history.replaceState(null, "", address);
     } while (isStale);
     running = null;
@@ -38,7 +41,7 @@ function replace(page) {
     if (next) part.replaceWith(next);
   }
   if (focused) document.getElementById(focused)?.focus({ preventScroll: true });
-  document.getElementById("status").textContent = document.querySelector("[data-say]")?.textContent ?? "";
+  document.getElementById("status").textContent = (document.querySelector("[data-say] .panel h2") ?? document.querySelector("[data-say]"))?.textContent ?? "";
   document.dispatchEvent(new Event("updated"));
 }
 

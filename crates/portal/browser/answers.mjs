@@ -5,7 +5,7 @@
 import assert from "node:assert/strict";
 import fs from "node:fs";
 import path from "node:path";
-import { audit, drawn, faults, isRounded, launch, press, says, signIn, step, visitor } from "./browser.mjs";
+import { audit, download, drawn, faults, isRounded, launch, press, says, signIn, step, visitor } from "./browser.mjs";
 import { Instance, MONTHS, PASSWORD, freePort } from "./instance.mjs";
 
 const [, program, folder] = process.argv.slice(2), instance = new Instance(program, folder), month = MONTHS[1];
@@ -166,7 +166,7 @@ for (const width of [390, 1280]) {
     await olu.context().close();
     try {
       assert.equal(String(JSON.parse(instance.run(["zones", "list", "--json"])).find(it => it.name === name).sectors.length), sectors);
-      await press(page, "Explore", "nav");
+      await press(page, "Search", "nav");
       await page.locator(".zone-name", { hasText: name }).waitFor();
       await search(page, "king's road", name);
       await page.locator(".map .zone").waitFor();
@@ -192,10 +192,7 @@ await step("Each page prints as a brief", async () => {
   for (const [at, address] of BRIEFS.entries()) {
     await page.goto(address);
     await drawn(page);
-    // The browser's own dialogue would never close here.
-    await page.evaluate(() => { window.print = () => { document.body.dataset.printed = ""; }; });
-    await page.getByRole("button", { name: "Print as a brief" }).click();
-    await page.locator("body[data-printed]").waitFor();
+    assert((await download(page, "Brief as PDF")).buffer.includes("%PDF"));
     const pictures = process.env.QUORATE_SCREENSHOTS, file = await page.pdf({ format: "A4", path: pictures && path.join(pictures, `brief-${at}.pdf`) });
     sheets.push(file.toString("latin1").match(/\/Type \/Page\b/g).length);
   }

@@ -259,7 +259,7 @@ export const questions = {
     const { rows } = await savedFlows(demo, "district_flow_day_type", ["origin", "destination"], { day_type: "weekday" });
     const inPairs = sum(rows.filter(it => !it.destination.startsWith("others")), "truth") + sum(cells.filter(it => it.labels.origin === it.labels.destination));
     await says(page, "Trips that this matrix publishes");
-    return `rate ${rate}; km ${length}; % in single pairs ${demo.holds(await read("single pairs"), 100 * inPairs / sum(cells))}`;
+    return `rate ${rate}; km ${length}; % in single pairs ${demo.holds(await read("own pair of places"), 100 * inPairs / sum(cells))}`;
   },
 
   // Where do trips into my centre start, as desire lines, with boundaries for GIS?

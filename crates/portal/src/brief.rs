@@ -1,15 +1,21 @@
 //! A brief: a page that answers questions about a place, a website or flows.
 //!
-//! A page lists its [`Question`]s. The [`Shelf`] asks the estimator for each, and makes a [`Panel`] of the answer. This
-//! file adds what all briefs have: each caveat once, the sources, and any panel as a file, at the page's address with `csv`.
+//! Each [`Panel`] is a [`View`] of the estimator: the explorer's own, or one of a page's presets. This file adds what all
+//! briefs have: each caveat once, the sources, and their files, at the page's address with `csv`, `workbook`, `slides` or `pdf`.
 
+mod axis;
+mod coming;
+mod document;
 mod panel;
+mod pdf;
+mod pivot;
+mod preset;
 mod shelf;
 mod slides;
-mod trend;
+mod view;
 mod workbook;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use axum::response::{IntoResponse, Response};
@@ -17,9 +23,13 @@ use error::Result;
 use publication::{MISSING, Manifest};
 use serde_json::{Value, json};
 
-pub use self::panel::{Form, Label, Panel, Series, hidden};
+pub use self::axis::{Axis, dates_of, week_from, whole_weeks};
+pub use self::coming::Coming;
+use self::document::Document;
+pub use self::panel::{Form, Label, Panel, Series, is_end};
+pub use self::pivot::{DRAWN, Pivot};
 pub use self::shelf::{Anchor, Cut, Question, Shelf, Subject, origin};
-pub use self::trend::Change;
+pub use self::view::{Entry, Line, View};
 use crate::page::{Answer, CSV, Page, Refusal, attachment};
 use crate::pages::shown;
 use crate::source;
@@ -39,18 +49,23 @@ enum Made {
     File { name: String, media_type: &'static str, content: Vec<u8> },
 }
 
+/// Whether a request is for the whole page as a file.
+pub fn wants_document(visit: &Visit) -> bool {
+    ["workbook", "slides", "pdf"].iter().any(|name| !visit.field(name).is_empty())
+}
+
 /// The page that `make` describes, or the table of one of its panels.
 ///
 /// # Errors
 /// The refusal of the service; "not found" if `make` gives nothing, or the page has no such panel.
 pub async fn answer(
     visit: &Arc<Visit>,
-    make: fn(&Shelf<'_>) -> Result<Option<Brief>>,
+    make: impl FnOnce(&Shelf<'_>) -> Result<Option<Brief>> + Send + 'static,
 ) -> Answer<Response> {
     let made = source::reading(visit, move |visit, source| {
         let shelf = Shelf::new(visit, source)?;
         let Some(brief) = make(&shelf)? else { return Ok(None) };
-        if ["workbook", "slides"].iter().any(|it| !visit.field(it).is_empty()) {
+        if wants_document(visit) {
             return brief.document(&shelf).map(Some);
         }
         if visit.field("csv").is_empty() {
@@ -61,8 +76,11 @@ pub async fn answer(
         let Some(panel) = brief.all().find(|it| it.id == visit.field("csv")) else {
             return Ok(None);
         };
-        for origin in panel.origins().filter(|_| source.is_recorded) {
-            visit.portal.service.run().download_rows(&source.partner, &origin.id)?;
+        let releases = brief.releases(source).into_iter().filter(|_| source.is_recorded);
+        for release in
+            releases.filter(|release| panel.origins().any(|origin| origin.id == release.id))
+        {
+            visit.portal.service.run().download_rows(&source.partner, &release.id)?;
         }
         Ok(Some(Made::File { name: panel.file_name(), media_type: CSV, content: panel.csv()? }))
     });
@@ -97,31 +115,45 @@ impl Brief {
         releases
     }
 
-    /// The whole page as slides or as a workbook. The ledger records a download of each of its releases.
-    fn document(self, shelf: &Shelf<'_>) -> Result<Made> {
+    /// The whole page as a workbook, slides or a PDF. The ledger records a download of each of its releases.
+    fn document(&self, shelf: &Shelf<'_>) -> Result<Made> {
         let (visit, source) = (shelf.visit, shelf.source);
         let (charts, releases) = (self.all().collect::<Vec<_>>(), self.releases(source));
         for release in releases.iter().filter(|_| source.is_recorded) {
             visit.portal.service.run().download_rows(&source.partner, &release.id)?;
         }
-        let (name, media_type, content) = if visit.field("slides").is_empty() {
-            (
-                "brief.xlsx",
-                formats::Kind::Xlsx.media_type(),
-                workbook::write(visit, &charts, &releases, &self.notes(&releases))?,
-            )
+        let page = self.page(shelf).values;
+        let document = Document::of(visit, &page, &charts)?;
+        let (ending, media_type, content) = if !visit.field("slides").is_empty() {
+            ("pptx", slides::MEDIA_TYPE, slides::write(visit, &document)?)
+        } else if !visit.field("pdf").is_empty() {
+            ("pdf", pdf::MEDIA_TYPE, pdf::write(visit, &document)?)
         } else {
-            let subjects = workbook::subjects(&charts);
-            (
-                "brief.pptx",
-                slides::MEDIA_TYPE,
-                slides::write(visit, subjects.as_deref(), &self.page(shelf).values)?,
-            )
+            ("xlsx", formats::Kind::Xlsx.media_type(), workbook::write(visit, &document, &charts)?)
         };
-        Ok(Made::File { name: name.to_owned(), media_type, content })
+        let period = self
+            .panels
+            .first()
+            .and_then(|panel| panel.period.as_ref())
+            .map(|period| period.code.as_str());
+        let name = document
+            .file_name(period.or(page["page"]["month"].as_str()).unwrap_or_default(), ending);
+        Ok(Made::File { name, media_type, content })
     }
 
-    pub fn page(self, shelf: &Shelf<'_>) -> Page {
+    /// The territories whose figures it shows, each once.
+    fn territories(&self) -> Vec<&Label> {
+        let labels = self.all().flat_map(|panel| {
+            panel.series.iter().filter_map(|series| series.about.as_ref()).chain(&panel.rows)
+        });
+        let by_code: BTreeMap<&str, &Label> = labels
+            .filter(|label| label.key == Label::TERRITORY)
+            .map(|label| (label.code.as_str(), label))
+            .collect();
+        by_code.into_values().collect()
+    }
+
+    pub fn page(&self, shelf: &Shelf<'_>) -> Page {
         let (visit, source) = (shelf.visit, shelf.source);
         let releases = self.releases(source);
         let first = self.all().flat_map(Panel::origins).next();
@@ -139,17 +171,19 @@ impl Brief {
             products.flat_map(|it| &it.manifests).map(|it| it.period.as_str()).collect();
         let sources = releases
             .iter()
-            .map(|it| json!({ "product": it.product, "month": it.period, "id": it.id }));
+            .map(|it| json!({ "product": it.product, "month": it.period, "id": it.id, "days": shown::days(it) }));
         let page = json!({
             "month": month, "asked": shelf.month, "months": months.iter().rev().collect::<Vec<_>>(),
             "whom": first.and_then(|it| it.whom), "notes": self.notes(&releases),
             "sources": sources.collect::<Vec<_>>(), "notices": notices.collect::<Vec<_>>(),
             "release": releases.first().map(|it| shown::release(visit, &source.partner, it)),
             "citations": releases.iter().map(|it| workbook::citation(visit, it)).collect::<Vec<_>>(),
+            "coming": releases.first().and_then(|release| Coming::of(shelf, &release.product)), "territories": self.territories(),
+            "measures": self.all().map(|panel| panel.defined_by).filter(|name| !name.is_empty()).collect::<BTreeSet<_>>(),
             "is_authority": source.partner.authority.is_some(),
             "csv": format!("{}{}csv=", visit.address, if visit.address.contains('?') { '&' } else { '?' }),
         });
-        let Self { template, mut values, figures, panels } = self;
+        let (Self { template, figures, panels, .. }, mut values) = (self, self.values.clone());
         (values["page"], values["numbers"], values["panels"]) =
             (page, json!(figures), json!(panels));
         Page::new(template, values)
@@ -164,6 +198,7 @@ impl Brief {
             ("phones", self.all().any(|it| it.words == "phones")),
             ("visitors", self.all().any(|it| it.words == "non_residents")),
             ("range", cells().any(|it| it.value.is_some())),
+            ("at_least", cells().any(|cell| cell.value.is_some() && cell.ends().1.is_none())),
             ("inferred", measures("stays")),
             ("web", measures("web")),
             ("consent", counts("population_web")),
@@ -173,7 +208,8 @@ impl Brief {
                 } else {
                     "index"
                 },
-                cells().any(|it| it.index.is_some()),
+                cells().any(|it| it.index.is_some())
+                    || self.all().any(|panel| panel.expressed_as == "index"),
             ),
             ("gender", self.all().any(|it| it.by == "gender_plus")),
             ("hidden", cells().any(|it| it.value.is_none() && it.status != MISSING)),

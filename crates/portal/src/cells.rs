@@ -3,6 +3,7 @@
 //! A cut has one column along one key, where the other keys have given values. Only the pages of releases show them.
 //! The rows are those that the gate gives to the caller; this module only selects among them.
 
+mod change;
 mod rounding;
 
 use arrow::array::{Array, ArrayRef, AsArray, Float64Array, RecordBatch};
@@ -17,6 +18,7 @@ use publication::{ALL, HIDDEN, MISSING, Measure, OUTAGE, PLACE_ERROR, RANGE_ENDS
 use query::Table;
 use serde::Serialize;
 
+pub use self::change::Change;
 pub use self::rounding::Precision;
 
 /// The measure that every table has.
@@ -40,6 +42,12 @@ pub struct Cell {
     pub range: Option<(f64, Option<f64>)>,
     /// The digits after the point that its numbers are printed with.
     pub decimals: u8,
+    pub is_percent: bool,
+    /// How it differs from the other side of its view's comparison; null without one.
+    pub comparison: serde_json::Value,
+    /// The ids of the releases that it was read from; none if they are those of its series.
+    #[serde(skip)]
+    pub releases: Vec<String>,
     /// As in `data.csv`.
     pub status: String,
     /// The place error, as a share.
@@ -67,7 +75,17 @@ impl Cell {
             lo: interval.map_or(0.0, |interval| interval.low),
             hi: interval.and_then(|interval| interval.high).unwrap_or_default(),
             range: figure.filter(|_| figure != interval).map(|figure| (figure.low, figure.high)),
-            decimals: u8::from(estimate.unit == Unit::Percent),
+            decimals: if estimate.unit == Unit::Mean {
+                2
+            } else {
+                u8::from(estimate.unit == Unit::Percent)
+            },
+            is_percent: estimate.unit == Unit::Percent,
+            comparison: estimate
+                .comparison
+                .as_ref()
+                .map(|comparison| Change::or_why_not(Some(comparison)))
+                .into(),
             status: status.to_owned(),
             place_error: estimate.place_error,
             outage: estimate.outage,
@@ -170,6 +188,9 @@ pub fn cut(
             hi: number(&hi).unwrap_or_default() * scale,
             range: number(&least).filter(|_| is_wider).map(|it| (it, number(&most))),
             decimals,
+            is_percent: decimals > 0,
+            comparison: serde_json::Value::Null,
+            releases: Vec::new(),
             status: status.unwrap_or_else(|| HIDDEN.to_owned()),
             place_error: number(&errors),
             outage: number(&outages).filter(|it| *it > 0.0),

@@ -11,6 +11,7 @@ use publication::dimension::Dimension;
 use reference::{District, Geography, Level, Place, Sector};
 use serde::Serialize;
 use serde_json::{Value, json};
+use unicode_normalization::UnicodeNormalization;
 use vault::Vault;
 use vault::names::PlaceName;
 
@@ -29,6 +30,8 @@ pub struct Gazetteer {
     entries: Vec<Entry>,
     /// The largest first.
     pub towns: Vec<Town>,
+    /// Smaller places, which are found by their name and label nothing.
+    villages: Vec<Town>,
     postcodes: Postcodes,
     pub base_map: Option<BaseMap>,
     /// The roads and places that the operator brought, by their plain names.
@@ -139,6 +142,10 @@ impl Gazetteer {
             edition,
             entries,
             towns,
+            villages: reference::Town::villages_in(&postcodes)
+                .into_iter()
+                .map(|(name, sector)| Town { name, words: words(name), sector })
+                .collect(),
             postcodes: Postcodes::new(postcodes),
             base_map: None,
             roads: BTreeMap::new(),
@@ -182,7 +189,9 @@ impl Gazetteer {
         // The best town of each district: whether it has another name than the text, and its rank by size.
         let mut towns = BTreeMap::<u16, ((bool, usize), &str)>::new();
         let typed = words(text);
-        for (size, town @ Town { words: name, .. }) in self.towns.iter().enumerate() {
+        for (size, town @ Town { words: name, .. }) in
+            self.towns.iter().chain(&self.villages).enumerate()
+        {
             // `Hull` finds Kingston upon Hull.
             if typed.is_empty() || name.windows(typed.len()).all(|it| it != typed) {
                 continue;
@@ -232,6 +241,27 @@ impl Gazetteer {
             .collect()
     }
 
+    /// The largest covered town of a name, and its districts: that of its centre, and those to which it is the nearest town.
+    pub fn town(&self, text: &str) -> Option<(&'static str, Vec<String>)> {
+        /// A district whose middle lies farther from any town's centre is countryside.
+        const REACH_M: f64 = 5_000.0;
+        let (typed, centre) = (words(text), |town: &Town| &self.geography.sectors[town.sector]);
+        let central = |town: &Town| &self.entries[usize::from(centre(town).district)];
+        let town =
+            self.towns.iter().find(|town| town.words == typed && central(town).is_covered)?;
+        let is_of_town = |district: &District| {
+            let middle = reference::Point::new(district.lat, district.lon);
+            let away = |town: &Town| {
+                reference::Point::new(centre(town).lat, centre(town).lon).distance_m(middle)
+            };
+            district.code == central(town).code
+                || away(town) <= REACH_M && self.towns.iter().all(|other| away(other) >= away(town))
+        };
+        let districts =
+            self.districts().filter(|(district, entry)| entry.is_covered && is_of_town(district));
+        Some((town.name, districts.map(|(_, entry)| entry.code.clone()).collect()))
+    }
+
     /// The codes of the local authorities with a covered district that a text names, the shortest names first.
     pub fn authorities(&self, text: &str) -> Vec<&str> {
         let covered = self.entries.iter().filter(|it| it.is_covered);
@@ -256,7 +286,7 @@ impl Gazetteer {
             return Some(point);
         }
         let best = self.search(text).into_iter().next()?;
-        let towns = self.towns.iter().filter(|it| Some(it.name) == best.town);
+        let towns = self.towns.iter().chain(&self.villages).filter(|it| Some(it.name) == best.town);
         let towns = towns.filter_map(|it| self.geography.sectors.get(it.sector));
         let own = self.geography.zone_in(Level::District, &best.entry.code);
         mean(self.sectors_of(text).into_iter())
@@ -272,6 +302,9 @@ impl Gazetteer {
 
     /// The name of a value of a key, if the key holds places and the place has a name.
     pub fn name(&self, key: Dimension, code: &str) -> Option<&str> {
+        if key == Dimension::Mcc {
+            return reference::country_of_mcc(code);
+        }
         match key.level()? {
             Level::District => self.district(code).map(|it| it.called.as_str()),
             level => self.geography.label_of(level, code),
@@ -300,9 +333,21 @@ fn words(text: &str) -> Vec<String> {
     text.split([' ', '-']).map(plain).filter(|it| !it.is_empty()).collect()
 }
 
-/// Letters and digits in lower case.
+/// `Málaga` as `Malaga`. The marks of other scripts are part of their letters, and stay.
+pub fn without_accents(text: &str) -> String {
+    if text.is_ascii() {
+        return text.to_owned();
+    }
+    text.nfd().filter(|mark| !('\u{300}'..='\u{36f}').contains(mark)).nfc().collect()
+}
+
+/// Letters without accents, and digits, in lower case.
 pub fn plain(text: &str) -> String {
-    text.chars().filter(|it| it.is_alphanumeric()).flat_map(char::to_lowercase).collect()
+    without_accents(text)
+        .chars()
+        .filter(|it| it.is_alphanumeric())
+        .flat_map(char::to_lowercase)
+        .collect()
 }
 
 #[cfg(test)]

@@ -13,6 +13,7 @@ mod door;
 mod find;
 mod frame;
 mod gazetteer;
+mod lists;
 mod map;
 mod page;
 mod pages;
@@ -20,6 +21,7 @@ mod secret;
 mod sessions;
 mod sign_in;
 mod source;
+mod subjects;
 mod texts;
 mod time;
 mod twin;
@@ -70,6 +72,8 @@ struct Portal {
     key: Key,
     /// Held while an export is made.
     exporting: std::sync::Mutex<()>,
+    /// Held while saved lists are read and changed.
+    saving: std::sync::Mutex<()>,
 }
 
 /// The routes of the portal, for the life of the program.
@@ -121,6 +125,7 @@ pub fn routes_with_map(
         sessions: Sessions::default(),
         key: Key::new()?,
         exporting: std::sync::Mutex::default(),
+        saving: std::sync::Mutex::default(),
     }));
     let visited = pages::routes().merge(sign_in::routes()).merge(door.unwrap_or_default());
     let visited = visited.layer(from_fn_with_state(portal, frame::around));

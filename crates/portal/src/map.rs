@@ -38,6 +38,7 @@ pub struct Map {
     /// The lower end of each class, with its shade from 0 to 5.
     classes: Vec<(f64, usize)>,
     decimals: u8,
+    is_percent: bool,
     /// Where a map of the nearest districts has its middle.
     pub around: Option<Point>,
     /// The codes of the places that are ringed.
@@ -72,6 +73,7 @@ impl Map {
             level: level.name(),
             classes: ends.iter().copied().zip(shades).collect(),
             decimals: cells.first().map_or(0, |it| it.decimals),
+            is_percent: cells.iter().any(|cell| cell.is_percent),
             cells: cells
                 .iter()
                 .map(Cell::rounded)
@@ -115,7 +117,7 @@ impl Map {
         let geography = &gazetteer.geography;
         let towns = if geography.is_built_in() { reference::TOWNS_ATTRIBUTION } else { "" };
         json!({
-            "data": json!(self).to_string(), "edition": gazetteer.edition, "classes": self.classes, "decimals": self.decimals,
+            "data": json!(self).to_string(), "edition": gazetteer.edition, "classes": self.classes, "decimals": self.decimals, "is_percent": self.is_percent,
             "is_joined": self.level != Level::District.name(), "has_hidden": self.cells.iter().any(|it| it.1.is_none()),
             "has_pools": !self.pools.is_empty(), "has_zones": !self.zones.is_empty(), "has_drawn": !self.drawn.is_empty(), "has_lines": !self.lines.is_empty(),
             "has_streets": gazetteer.base_map.is_some(), "attribution": format!("{} {towns}", geography.attribution().trim()),

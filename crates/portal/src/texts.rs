@@ -20,6 +20,7 @@ macro_rules! texts {
             concat!(
                 include_str!(concat!("../texts/", $code, "/figures.toml")),
                 include_str!(concat!("../texts/", $code, "/search.toml")),
+                include_str!(concat!("../texts/", $code, "/explore.toml")),
                 include_str!(concat!("../texts/", $code, "/governance.toml")),
             ),
         )
@@ -150,7 +151,11 @@ impl Texts {
         let all = sections.into_iter().flat_map(|(section, texts)| {
             texts.into_iter().map(move |(key, text)| (format!("{section}.{key}"), text))
         });
-        Ok(Self(all.collect()))
+        // A measure's English definition stands with its declaration, and a language may translate it.
+        let declared = estimator::measure::ALL
+            .iter()
+            .map(|measure| (format!("definition.{}", measure.name), measure.definition.to_owned()));
+        Ok(Self(declared.chain(all).collect()))
     }
 
     /// The same with a geography's own words for its levels, in the names of columns and in what products are about.

@@ -106,6 +106,7 @@ fn publish(instance: &Instance, month: &Month) -> Result<(serde_json::Value, Vec
     let history = read_ledger(instance)?;
     if history.charges().is_empty() && own_zones::list(instance)?.is_empty() {
         draw_zone(instance, month.stadium()?)?;
+        crate::command::zones::centres::Centres::LARGEST.propose(instance)?;
     }
     let policy = Policy::read(instance)?;
     let products = on_calendar(&history, &policy, period);

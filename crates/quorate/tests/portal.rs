@@ -12,6 +12,10 @@ mod audience;
 mod demo;
 #[path = "portal/event_briefs.rs"]
 mod event_briefs;
+#[path = "portal/explorer.rs"]
+mod explorer;
+#[path = "portal/links.rs"]
+mod links;
 #[path = "portal/one_number.rs"]
 mod one_number;
 #[path = "portal/resale.rs"]
@@ -40,6 +44,12 @@ fn the_portal_gives_each_visitor_what_the_engine_allows_and_no_more() {
     a_form_from_elsewhere_changes_nothing(served);
     what_visitors_write_is_never_markup(served);
     resale::a_partner_sells_a_part_of_its_agreement_under_its_own_name(served);
+    for user in ["ian", "wes", "eve"] {
+        links::every_link_leads_somewhere(
+            &mut served.signed_in(user),
+            &mut std::collections::BTreeSet::new(),
+        );
+    }
     a_session_ends_with_its_account(served);
     a_decision_needs_the_password_and_a_freeze_stops_every_page(served);
 }

@@ -3,8 +3,8 @@
 use std::cmp::Ordering;
 
 use error::{Code, Error, Result};
-use estimator::Estimate;
-use publication::HIDDEN;
+use estimator::{Estimate, far_end_of};
+use publication::dimension::{self, Dimension};
 use reference::for_sheet;
 use serde::Serialize;
 use serde_json::Value;
@@ -26,6 +26,7 @@ pub enum Form {
     Ranked,
     Map,
     Matrix,
+    Table,
 }
 
 /// A value of a key, as readers are told it.
@@ -36,8 +37,34 @@ pub struct Label {
     pub name: Option<String>,
     /// The address of its own page.
     pub link: Option<String>,
-    /// The other end of a flow.
+    /// The next label of its row, such as the other end of a flow.
     pub to: Option<Box<Self>>,
+    /// What the explorer takes for it, where that is not its code.
+    pub typed: Option<String>,
+}
+
+impl Label {
+    /// The key of several places or sites that are added up. Its code has theirs, with `+` between them.
+    pub const TERRITORY: &str = "territory";
+
+    pub fn plain(key: &'static str, code: &str) -> Self {
+        Self { key, code: code.to_owned(), ..Self::default() }
+    }
+
+    /// Several labels as one, which leads to no page.
+    pub fn chain(labels: impl DoubleEndedIterator<Item = Self>) -> Option<Self> {
+        labels.rev().reduce(|rest, label| Self { to: Some(Box::new(rest)), link: None, ..label })
+    }
+
+    /// Itself, and the labels that follow it.
+    pub fn links(&self) -> impl Iterator<Item = &Self> {
+        std::iter::successors(Some(self), |label| label.to.as_deref())
+    }
+
+    /// The text that names it in the explorer.
+    pub fn token(&self) -> &str {
+        self.typed.as_deref().unwrap_or(&self.code)
+    }
 }
 
 /// The release that numbers come from.
@@ -66,16 +93,11 @@ pub struct Series {
     pub origins: Vec<Origin>,
     /// One for each row of the panel.
     pub cells: Vec<Cell>,
-    /// What its cells were made from, in the order of the code list, for findings; none of a long list.
+    /// What its cells were made from, for findings.
     #[serde(skip)]
     pub estimates: Vec<Estimate>,
-    /// Its busiest hours, if they stand out.
+    /// What stands out in it.
     pub peak: Value,
-}
-
-impl Series {
-    /// Findings are about days, hours and bands, of which there are never more.
-    pub const ESTIMATES_MAX: usize = 31;
 }
 
 #[derive(Clone, Debug, Default, Serialize)]
@@ -92,28 +114,23 @@ pub struct Panel {
     pub words: &'static str,
     pub rows: Vec<Label>,
     pub series: Vec<Series>,
+    /// The estimator's measure, whose definition it links to.
+    pub defined_by: &'static str,
+    /// The fields with which the explorer shows the same.
+    pub explorer: Vec<(&'static str, String)>,
+    /// The explorer has no fixed question, so its title names its form, its breakdowns, and the one that shares divide.
+    pub expressed_as: &'static str,
+    pub axes: Vec<&'static str>,
+    pub divided_by: &'static str,
+    pub period: Option<Label>,
+    pub against: Option<Label>,
+    /// The releases of its divisors and comparisons.
+    pub also_from: Vec<Origin>,
     /// What its form needs besides.
     pub more: Value,
 }
 
 impl Panel {
-    /// Adds a series, whose cells may have any order and codes that no row has yet.
-    pub fn add(&mut self, mut series: Series, label: impl Fn(&str) -> Label) {
-        let known = self.rows.len();
-        let mut cells: Vec<Cell> = self.rows.iter().map(|it| hidden(&it.code)).collect();
-        for cell in series.cells {
-            if let Some(at) = self.rows[..known].iter().position(|it| it.code == cell.code) {
-                cells[at] = cell;
-            } else {
-                self.rows.push(label(&cell.code));
-                self.series.iter_mut().for_each(|it| it.cells.push(hidden(&cell.code)));
-                cells.push(cell);
-            }
-        }
-        series.cells = cells;
-        self.series.push(series);
-    }
-
     /// Keeps the rows for whose cells `is_kept` holds in any series.
     pub fn retain(&mut self, is_kept: impl Fn(&Cell) -> bool) {
         let is_kept = |at: &usize| self.series.iter().any(|it| is_kept(&it.cells[*at]));
@@ -138,25 +155,28 @@ impl Panel {
     /// Keeps the rows at these positions, in this order.
     pub fn arrange(&mut self, order: &[usize]) {
         fn pick<T: Clone>(all: &[T], order: &[usize]) -> Vec<T> {
-            order.iter().map(|it| all[*it].clone()).collect()
+            order.iter().filter_map(|row| all.get(*row).cloned()).collect()
         }
         self.rows = pick(&self.rows, order);
         for it in &mut self.series {
             it.cells = pick(&it.cells, order);
+            it.estimates = pick(&it.estimates, order);
         }
     }
 
     pub fn origins(&self) -> impl Iterator<Item = &Origin> {
-        self.series.iter().flat_map(|it| &it.origins)
+        self.series.iter().flat_map(|it| &it.origins).chain(&self.also_from)
     }
 
     pub fn file_name(&self) -> String {
         let about = self.series.first().and_then(|it| it.about.as_ref()).map(|it| it.code.as_str());
+        let what = if self.expressed_as.is_empty() {
+            vec![self.id]
+        } else {
+            [&[self.measure], &self.axes[..]].concat()
+        };
         let month = self.origins().map(|it| it.month.as_str()).max();
-        format!(
-            "{}.csv",
-            about.into_iter().chain([self.id]).chain(month).collect::<Vec<_>>().join("-")
-        )
+        format!("{}.csv", about.into_iter().chain(what).chain(month).collect::<Vec<_>>().join("-"))
     }
 
     /// A line for each number, with all the keys that it has in its release.
@@ -166,17 +186,24 @@ impl Panel {
     pub fn csv(&self) -> Result<Vec<u8>> {
         let mut lines = Vec::new();
         for series in &self.series {
-            let is_dated = |origin: &&Origin, cell: &Cell| {
-                (series.origins.len() == 1 && self.by != "month")
-                    || cell.code.starts_with(&origin.month)
-            };
             for (row, cell) in self.rows.iter().zip(&series.cells) {
-                let Some(origin) = series.origins.iter().find(|it| is_dated(it, cell)) else {
-                    continue;
-                };
-                let own = Some(row).filter(|_| !["", "month"].contains(&self.by));
-                let labels = series.about.iter().chain(own).chain(row.to.as_deref());
-                lines.push(self.line(origin, labels.chain(&series.part).chain(&series.at), cell));
+                let is_only = series.origins.len() == 1 && self.by != "month";
+                let origins: Vec<&Origin> = series
+                    .origins
+                    .iter()
+                    .filter(|origin| is_only || cell.releases.contains(&origin.id))
+                    .collect();
+                let labels = series
+                    .about
+                    .iter()
+                    .chain([row])
+                    .chain(&series.part)
+                    .chain(&series.at)
+                    .chain(&self.period);
+                let labels = labels
+                    .flat_map(Label::links)
+                    .filter(|label| !["", "month"].contains(&label.key));
+                lines.extend((!origins.is_empty()).then(|| self.line(&origins, labels, cell)));
             }
         }
         // Two subjects may have different keys.
@@ -193,7 +220,15 @@ impl Panel {
         for line in &lines {
             let field =
                 |name: &&str| line.iter().find(|it| it.0 == *name).map_or("", |it| it.1.as_str());
-            let fields = columns.iter().map(|it| for_sheet(field(it)).into_owned());
+            // A fall is a number, and no formula.
+            let is_change = |name: &str| name.starts_with("change_") || name == "difference";
+            let fields = columns.iter().map(|name| {
+                if is_change(name) {
+                    field(name).to_owned()
+                } else {
+                    for_sheet(field(name)).into_owned()
+                }
+            });
             writer.write_record(fields).map_err(broken)?;
         }
         drop(writer);
@@ -202,14 +237,20 @@ impl Panel {
 
     fn line<'all>(
         &self,
-        origin: &Origin,
+        origins: &[&Origin],
         labels: impl Iterator<Item = &'all Label>,
         cell: &Cell,
     ) -> Vec<(String, String)> {
+        let ids: Vec<&str> = origins.iter().map(|origin| origin.id.as_str()).collect();
+        let origin = origins[0];
         let mut line = vec![("month".to_owned(), origin.month.clone())];
         for it in labels {
-            line.push((it.key.to_owned(), it.code.clone()));
-            line.extend(it.name.clone().map(|name| (format!("{}_name", it.key), name)));
+            // The other end of a flow is its start in one direction, and its end in the other.
+            let is_other_end =
+                self.axes.contains(&"other_end") && Dimension::named(it.key).is_some_and(is_end);
+            let key = if is_other_end { "other_end" } else { it.key };
+            line.push((key.to_owned(), it.code.clone()));
+            line.extend(it.name.clone().map(|name| (format!("{key}_name"), name)));
         }
         let decimals = usize::from(cell.decimals);
         let number = |it: Option<f64>| {
@@ -226,7 +267,11 @@ impl Panel {
             }
             .to_owned(),
             "average_day" if self.words == "flow" => "trips_a_day".to_owned(),
-            other if cell.decimals > 0 => format!("{other}_percent"),
+            other if !["", "count"].contains(&self.expressed_as) => format!(
+                "{other}_{}",
+                self.expressed_as.replace("per_resident", "per_100_residents")
+            ),
+            other if cell.is_percent => format!("{other}_percent"),
             other => other.to_owned(),
         };
         let counts = origin.whom.map_or("", |it| it.trim_end_matches("_web"));
@@ -238,18 +283,41 @@ impl Panel {
             ("interval_high", number(Some(cell.hi))),
             ("status", cell.status.clone()),
             ("counts", counts.to_owned()),
-            ("release", origin.id.clone()),
+            ("release", ids.join(" ")),
         ];
         line.extend(fields.map(|it| (it.0.to_owned(), it.1)));
         line.extend(cell.outage.map(|it| ("outage".to_owned(), it.to_string())));
         line.extend(cell.index.map(|it| ("index".to_owned(), it.to_string())));
+        if let Some(against) = &self.against {
+            let change = &cell.comparison["change"];
+            let numbers = [
+                ("change_percent", "percent"),
+                ("change_low", "percent_low"),
+                ("change_high", "percent_high"),
+                ("difference", "value"),
+            ];
+            line.push(("against".to_owned(), against.code.clone()));
+            line.extend(numbers.map(|(column, key)| {
+                (
+                    column.to_owned(),
+                    change[key].as_f64().map(|number| number.to_string()).unwrap_or_default(),
+                )
+            }));
+            let verdict =
+                change["sign"].as_i64().map(|sign| if sign == 0 { "unclear" } else { "clear" });
+            line.push((
+                "change".to_owned(),
+                verdict.or(cell.comparison["why"].as_str()).unwrap_or_default().to_owned(),
+            ));
+        }
         line
     }
 }
 
-/// The cell of a row that a table does not list.
-pub fn hidden(code: &str) -> Cell {
-    Cell { code: code.to_owned(), status: HIDDEN.to_owned(), ..Cell::default() }
+/// Whether a key is the start or the end of a flow.
+pub fn is_end(key: Dimension) -> bool {
+    far_end_of(key).is_some()
+        || dimension::ALL.into_iter().any(|near| far_end_of(near) == Some(key))
 }
 
 #[cfg(test)]
@@ -258,20 +326,28 @@ mod tests {
 
     #[test]
     fn two_subjects_share_rows_and_a_file_keeps_names_from_being_formulas() {
-        let label = |key, code: &str| Label { key, code: code.to_owned(), ..Label::default() };
-        let series = |zone: &str, cells: &[(&str, f64)]| {
-            let cell = |&(code, value): &(&str, f64)| {
-                let (lo, hi, status) = (value - 5.0, value + 5.0, "A".to_owned());
-                Cell { value: Some(value), lo, hi, status, ..hidden(code) }
+        let series = |zone: &str, cells: &[Option<f64>]| {
+            let cell = |value: &Option<f64>| {
+                let [lo, hi] = [-5.0, 5.0].map(|side| value.unwrap_or_default() + side);
+                Cell {
+                    value: *value,
+                    lo,
+                    hi,
+                    status: value.map_or("[c]", |_| "A").to_owned(),
+                    ..Cell::default()
+                }
             };
             let (id, product, month) = ("r1".to_owned(), String::new(), "2026-10".to_owned());
             let origins = vec![Origin { id, product, month, whom: Some("population_web") }];
             let cells = cells.iter().map(cell).collect();
-            Series { about: Some(label("zone", zone)), origins, cells, ..Series::default() }
+            Series { about: Some(Label::plain("zone", zone)), origins, cells, ..Series::default() }
         };
         let mut panel = Panel { by: "site", measure: "people", ..Panel::default() };
-        panel.add(series("=1+1", &[("a", 60.0), ("b", 70.0)]), |it| label("site", it));
-        panel.add(series("mall", &[("c", 90.0), ("a", 80.0)]), |it| label("site", it));
+        panel.rows = ["a", "b", "c"].map(|code| Label::plain("site", code)).into();
+        panel.series = vec![
+            series("=1+1", &[Some(60.0), Some(70.0), None]),
+            series("mall", &[Some(80.0), None, Some(90.0)]),
+        ];
         panel.rank();
         panel.truncate(2);
         assert_eq!(

@@ -1,4 +1,4 @@
-//! Turns the questions of a page into requests to the estimator, and its answers into panels.
+//! Turns the questions of a page into requests to the estimator.
 //!
 //! A question names several measures and keys, so that a page works with whichever tables a policy has.
 
@@ -7,13 +7,16 @@ use std::collections::BTreeSet;
 
 use error::Result;
 use estimator::measure::{COMMUTERS, PEOPLE, REACH, VISITORS};
-use estimator::{Answer, Estimate, Estimator, Layout, Measure, Published, Request, When};
-use publication::dimension::{Dimension, dayparts};
-use publication::{MISSING, Manifest, Period};
+use estimator::{
+    Answer, Break, Estimate, Estimator, Filter, Layout, Measure, Published, Request, When,
+    measured_days,
+};
+use jiff::civil::Date;
+use publication::dimension::Dimension;
+use publication::{Manifest, Period};
 use reference::Level;
 
-use super::panel::{Form, Label, Origin, Panel, Series};
-use crate::cells::Cell;
+use super::panel::{Form, Label, Origin, Panel};
 use crate::pages::shown;
 use crate::source::Source;
 use crate::time::Time;
@@ -56,6 +59,7 @@ impl Question<'_> {
 }
 
 /// What a page is about.
+#[derive(Clone)]
 pub struct Subject {
     pub label: Label,
     /// How tables may name it, and then what it lies in; none for everybody.
@@ -68,11 +72,25 @@ impl Subject {
     }
 }
 
-/// A value of a key that stands for a subject.
+/// The values of a key that together stand for a subject.
+#[derive(Clone)]
 pub struct Anchor {
     pub key: Dimension,
-    pub code: String,
+    pub codes: Vec<String>,
+    /// What its figures are said to be about.
+    pub label: Label,
     pub is_wider: bool,
+}
+
+impl Anchor {
+    pub fn new(shelf: &Shelf<'_>, key: Dimension, code: &str) -> Self {
+        Self { key, codes: vec![code.to_owned()], label: shelf.label(key, code), is_wider: false }
+    }
+
+    /// Its one value; none for a territory of several.
+    pub fn code(&self) -> Option<&str> {
+        if let [code] = &self.codes[..] { Some(code) } else { None }
+    }
 }
 
 /// The estimates that answer a question about one subject.
@@ -124,8 +142,9 @@ impl<'page> Cut<'page> {
         }
     }
 
-    pub fn cells(&self) -> Vec<Cell> {
-        self.estimates.iter().map(Cell::of).collect()
+    /// An empty panel for cuts like this one.
+    pub fn blank(&self, id: &'static str, form: Form) -> Panel {
+        Panel { id, form, measure: self.measure, words: self.words, ..Panel::default() }
     }
 
     pub fn has_figure(&self) -> bool {
@@ -220,15 +239,15 @@ impl<'page> Shelf<'page> {
             }
             let at: Vec<(Dimension, String)> =
                 others().map(|key| Ok((*key, self.value(layout, *key)?))).collect::<Result<_>>()?;
-            let fixed = anchor
-                .map(|it| (it.key, &it.code))
-                .into_iter()
-                .chain(at.iter().map(|(key, code)| (*key, code)));
-            let request = Request::new(measure).during(When::Month(layout.release.period.parse()?));
-            let request = by.into_iter().fold(
-                fixed.fold(request, |request, (key, code)| request.only(key, [code])),
-                Request::by,
-            );
+            let mut request =
+                Request::new(measure).during(When::Month(layout.release.period.parse()?));
+            request.filters.extend(anchor.map(|anchor| Filter::new(anchor.key, &anchor.codes)));
+            request.filters.extend(at.iter().map(|(key, code)| Filter::new(*key, [code])));
+            request.by.extend(by);
+            // Different people cannot be added up over a territory.
+            if request.check().is_err() {
+                continue;
+            }
             if let Some(cut) = self.run(request)?.filter(|cut| !cut.estimates.is_empty()) {
                 return Ok(Some(Cut { anchor, at, ..cut }));
             }
@@ -266,144 +285,22 @@ impl<'page> Shelf<'page> {
         Ok(cuts)
     }
 
-    /// The answer to a question; `None` if no table that the reader may see has it.
-    pub fn ask(&self, question: &Question<'_>, subjects: &[Subject]) -> Result<Option<Panel>> {
-        let mut cuts = self.cuts(question, subjects)?;
-        // Two subjects may lie in the same larger one.
-        let mut wider = BTreeSet::new();
-        cuts.retain(|(_, cut)| {
-            cut.anchor.filter(|it| it.is_wider).is_none_or(|anchor| wider.insert(&anchor.code))
-        });
-        let Some((_, first)) = cuts.first() else { return Ok(None) };
-        let mut panel = self.panel((question.id, question.form), first);
-        let split = question
-            .split
-            .filter(|key| subjects.len() == 1 && first.at.iter().any(|(fixed, _)| fixed == key));
-        let mut all: Vec<Series> = match split {
-            Some(key) => self.split(first, key)?,
-            None => cuts.iter().map(|(subject, cut)| self.series(*subject, cut)).collect(),
-        };
-        if question.prefers_shares
-            && let Some(shares) = cuts
-                .iter()
-                .map(|(subject, cut)| self.shares(*subject, cut))
-                .collect::<Result<Option<_>>>()?
-        {
-            (all, panel.measure) = (
-                shares,
-                if panel.words == "non_residents" { "visitor_share" } else { "composition" },
-            );
+    /// The days up to a month that were measured as its own were. Single days compare, however many a month has.
+    pub fn days_alike(&self, measure: &Measure, month: Period) -> BTreeSet<Date> {
+        let mut days = BTreeSet::new();
+        for product in measure.measured_by() {
+            let mut releases = self.source.readable.releases(product);
+            releases.retain(|release| release.period <= month.to_string());
+            let Some(newest) = releases.iter().copied().max_by_key(|release| &release.period)
+            else {
+                continue;
+            };
+            releases.retain(|release| {
+                Break::between(newest, release, estimator::Basis::Adults).is_none()
+            });
+            days.extend(releases.into_iter().flat_map(measured_days));
         }
-        for series in all {
-            self.add(&mut panel, first.by, series);
-        }
-        if question.form != Form::Figure {
-            panel.retain(|it| it.status != MISSING);
-        }
-        if question.form == Form::Ranked {
-            panel.retain(|it| it.value.is_some());
-        }
-        if matches!(question.form, Form::Ranked | Form::Map) {
-            panel.rank();
-        }
-        Ok(Some(panel))
-    }
-
-    /// A series for each measured value of a key that a cut has fixed.
-    fn split(&self, cut: &Cut<'_>, key: Dimension) -> Result<Vec<Series>> {
-        let Some(whole) = self.run(cut.request.without(|other| other == key).by(key))? else {
-            return Ok(Vec::new());
-        };
-        let mut codes: Vec<&String> = Vec::new();
-        for code in whole.estimates.iter().filter_map(|estimate| estimate.labels.last()) {
-            codes.extend((!codes.contains(&code)).then_some(code));
-        }
-        let mut part = cut.clone();
-        part.at.retain(|(fixed, _)| *fixed != key);
-        let series = codes.into_iter().map(|code| {
-            part.estimates = whole
-                .estimates
-                .iter()
-                .filter(|estimate| estimate.labels.last() == Some(code))
-                .cloned()
-                .collect();
-            Series { part: Some(self.label(key, code)), ..self.series(0, &part) }
-        });
-        Ok(series.filter(|series| series.cells.iter().any(|cell| cell.status != MISSING)).collect())
-    }
-
-    /// A cut as shares with their indexes; `None` if a published count would lose its number.
-    fn shares(&self, subject: usize, cut: &Cut<'_>) -> Result<Option<Series>> {
-        let in_form = |form| {
-            let request = cut.request.clone().in_form(form);
-            if request.check().is_ok() { self.estimator.estimate(&request) } else { Ok(None) }
-        };
-        let Some(shares) = in_form(estimator::Form::Share)? else { return Ok(None) };
-        let published =
-            |estimates: &[Estimate]| estimates.iter().filter_map(Estimate::value).count();
-        if published(&shares.estimates) < published(&cut.estimates) {
-            return Ok(None);
-        }
-        let mut series = self.series(subject, &Cut { estimates: shares.estimates, ..cut.clone() });
-        // A home's index would only say that it is near.
-        let has_index = cut.by.is_some_and(|key| !key.is_home())
-            || cut.anchor.is_some_and(|anchor| anchor.key.level().is_none());
-        if let Some(indexes) = if has_index { in_form(estimator::Form::Index)? } else { None } {
-            for cell in series.cells.iter_mut().filter(|cell| cell.value.is_some()) {
-                cell.add_index(indexes.find(&[&cell.code]));
-            }
-        }
-        Ok(Some(series))
-    }
-
-    /// An empty panel for cuts like this one.
-    pub fn panel(&self, (id, form): (&'static str, Form), cut: &Cut<'_>) -> Panel {
-        let level = cut.by.and_then(Dimension::level);
-        Panel {
-            id,
-            form,
-            by: cut.by.map_or("", Dimension::name),
-            level: level.map(|it| self.visit.portal.gazetteer.level(it)).into(),
-            measure: cut.measure,
-            words: cut.words,
-            ..Panel::default()
-        }
-    }
-
-    pub fn add(&self, panel: &mut Panel, by: Option<Dimension>, series: Series) {
-        let plain = |code: &str| Label { code: code.to_owned(), ..Label::default() };
-        panel.add(series, |code| by.map_or_else(|| plain(code), |by| self.label(by, code)));
-    }
-
-    pub fn series(&self, subject: usize, cut: &Cut<'_>) -> Series {
-        let is_instant = shown::is_instant(&cut.release.product);
-        // The present population of a part of the day is that of the hour in its middle.
-        let label = |(key, code): &(Dimension, String)| match dayparts::middle(code) {
-            Some(hour) if is_instant && *key == Dimension::Daypart => {
-                self.label(Dimension::Hour, &hour.to_string())
-            }
-            _ => self.label(*key, code),
-        };
-        let mut at: Vec<Label> = cut.at.iter().map(label).collect();
-        let mut keys = cut.at.iter().map(|(key, _)| *key).chain(cut.by);
-        if is_instant && !keys.any(|key| [Dimension::Hour, Dimension::Daypart].contains(&key)) {
-            // And that of a whole day is counted at 13:00.
-            at.push(self.label(Dimension::Hour, "13"));
-        }
-        Series {
-            subject,
-            about: cut.anchor.map(|it| self.label(it.key, &it.code)),
-            is_wider: cut.anchor.is_some_and(|it| it.is_wider),
-            at,
-            origins: vec![origin(cut.release)],
-            cells: cut.cells(),
-            estimates: if cut.estimates.len() <= Series::ESTIMATES_MAX {
-                cut.estimates.clone()
-            } else {
-                Vec::new()
-            },
-            ..Series::default()
-        }
+        days
     }
 
     /// A value with its name, and the address of its page if it has one.
@@ -418,7 +315,7 @@ impl<'page> Shelf<'page> {
             _ => None,
         };
         let link = page.map(|(path, field)| self.link(path, (field, code)));
-        Label { key: key.name(), code: code.to_owned(), name, link, to: None }
+        Label { key: key.name(), code: code.to_owned(), name, link, ..Label::default() }
     }
 
     /// The address of another page at the time of this one.

@@ -108,9 +108,26 @@ fn check(start: &[u8], file_bytes: u64, geography: &Geography) -> Result<()> {
 pub async fn part(Extension(visit): Visiting, request: Request) -> Answer<Response> {
     visit.login()?.user.role.check(access::Act::Released).map_err(engine::run::of_access)?;
     let map = visit.portal.gazetteer.base_map.as_ref().ok_or_else(Refusal::not_found)?;
-    let served = ServeFile::new(&map.path).try_call(request).await;
-    let mut response =
-        served.map_err(|cause| error::io_error("read", &map.path, &cause))?.into_response();
+    let serve = async |head| {
+        let served = ServeFile::new(&map.path)
+            .try_call(Request::from_parts(head, axum::body::Body::empty()))
+            .await;
+        served
+            .map(IntoResponse::into_response)
+            .map_err(|cause| error::io_error("read", &map.path, &cause))
+    };
+    let (mut head, _) = request.into_parts();
+    let mut response = serve(head.clone()).await?;
+    // Whoever holds a part of another file needs the whole new one (RFC 9110, 13.1.5).
+    let is_current = |known| {
+        [header::ETAG, header::LAST_MODIFIED]
+            .iter()
+            .any(|name| response.headers().get(name) == Some(known))
+    };
+    if !head.headers.get(header::IF_RANGE).is_none_or(is_current) {
+        head.headers.remove(header::RANGE);
+        response = serve(head).await?;
+    }
     // Browsers keep the parts and check their tag, so the operator may replace the file at any time.
     response
         .headers_mut()

@@ -8,7 +8,7 @@
 
 pub mod joint;
 mod menu;
-mod question;
+pub mod question;
 pub mod ranking;
 pub mod released;
 mod sheet;
@@ -125,6 +125,14 @@ async fn answer(
     finish(visit, &mut draft, outcome.counts.as_ref());
     let Draft { template, path, fields, mut values, rows, .. } = draft;
     values["is_answered"] = json!(outcome.counts.is_some());
+    if crate::brief::wants_document(visit) {
+        return crate::brief::answer(visit, move |shelf| {
+            let panels = sheet::panels(&released::sources(shelf)?, &rows);
+            Ok(Some(Brief { template, values, figures: Vec::new(), panels }))
+        })
+        .await;
+    }
+    values["has_workbook"] = json!(path == "/audience" && !rows.is_empty());
     if !visit.field("csv").is_empty() {
         return sheet::download(visit, &values, &rows);
     }

@@ -3,7 +3,9 @@
 use axum::Router;
 use axum::routing::get;
 
-use super::{api, catalogue, console, crowd, downloads, flows, place, product, twin};
+use super::{
+    api, catalogue, console, crowd, downloads, explore, flows, lists, place, product, twin,
+};
 
 pub const TEMPLATES: &[(&str, &str)] = templates![
     "frame",
@@ -13,6 +15,10 @@ pub const TEMPLATES: &[(&str, &str)] = templates![
     "brief_parts",
     "brief",
     "findings",
+    "explore",
+    "lists",
+    "definitions",
+    "document",
     "slides",
     "slide_parts",
     "place",
@@ -32,6 +38,9 @@ pub const TEMPLATES: &[(&str, &str)] = templates![
 pub fn routes() -> Router {
     Router::new()
         .route("/place", get(place::show))
+        .route("/explore", get(explore::show).post(explore::show))
+        .route("/definitions", get(explore::definitions))
+        .route("/lists", get(lists::show).post(lists::show))
         .route("/flows", get(flows::show))
         .route("/products", get(product::list))
         .route("/products/{product}", get(product::show))

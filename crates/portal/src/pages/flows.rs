@@ -2,13 +2,13 @@
 
 mod checks;
 
-use std::collections::{BTreeMap, HashSet};
+use std::collections::HashSet;
 
 use axum::Extension;
 use axum::response::Response;
 use error::Result;
 use estimator::measure::{COMMUTERS, DAILY_TRIPS, TRAVELLERS, TRIPS};
-use estimator::{Answer as Estimates, Basis, Estimate, Layout, Measure, Published, Request, When};
+use estimator::{Basis, Layout, Measure, Published, Request, When};
 use publication::Manifest;
 use publication::product::Rows;
 
@@ -17,10 +17,10 @@ use publication::pools::is_pool;
 use reference::Level;
 use serde_json::json;
 
-use crate::brief::{self, Brief, Cut, Form, Label, Panel, Shelf};
+use crate::brief::{self, Axis, Brief, DRAWN, Entry, Form, Label, Line, Panel, Pivot, Shelf, View};
 use crate::cells::{Cell, PoolMembers};
 use crate::find;
-use crate::map::{Line, Map};
+use crate::map::Map;
 use crate::page::Answer;
 use crate::visit::{Visiting, address};
 
@@ -34,9 +34,6 @@ const KINDS: [(&Measure, Dimension, Dimension); 4] = [
 
 /// The keys that may divide flows.
 const SLICED_BY: [Dimension; 3] = [Dimension::DayType, Dimension::Daypart, Dimension::Purpose];
-
-/// The most flows on a map, and in its file.
-const DRAWN: usize = 200;
 
 /// The places on each side of the matrix.
 const SIDE: usize = 8;
@@ -55,11 +52,6 @@ struct Slice {
     /// Its name in an address, such as `weekday 06-10`; empty for all flows.
     code: String,
     at: Vec<(Dimension, String)>,
-}
-
-/// The published estimate of a pair of places, whose labels are its start and its end.
-struct Flow {
-    estimate: Estimate,
 }
 
 pub async fn show(Extension(visit): Visiting) -> Answer<Response> {
@@ -113,48 +105,42 @@ fn slices_of(layout: &Layout<'_>) -> Result<Vec<Slice>> {
 
 /// The published flows, the largest first. They are trips if the pairs that have trips hold a fifth of the people, and else people:
 /// a ranking of the few pairs that have trips would leave out larger ones.
-fn flows<'page>(
-    shelf: &Shelf<'page>,
-    offer: &Offer<'_>,
-    slice: &Slice,
-) -> Result<Option<(Request, Estimates<'page>)>> {
-    let request = Request::new(offer.people)
-        .during(When::Month(offer.release.period.parse()?))
-        .by(offer.ends.0)
-        .by(offer.ends.1);
-    let request = slice.at.iter().fold(request, |request, (key, code)| request.only(*key, [code]));
-    let published = |measure| -> Result<Option<(Request, Estimates<'page>)>> {
-        let request = request.clone().of(measure);
-        Ok(shelf.estimator.estimate(&request)?.map(|mut answer| {
-            answer.estimates.retain(|estimate| estimate.value().is_some());
-            (request, answer)
-        }))
-    };
-    let Some(mut chosen) = published(offer.people)? else { return Ok(None) };
-    for measure in [&DAILY_TRIPS, &TRIPS].into_iter().filter(|_| !offer.is_of_commuters()) {
-        let Some((request, trips)) =
-            published(measure)?.filter(|(_, trips)| !trips.estimates.is_empty())
-        else {
-            continue;
+fn flows<'page>(shelf: &Shelf<'page>, offer: &Offer<'_>, slice: &Slice) -> Result<View<'page>> {
+    let published = |measure| -> Result<View<'page>> {
+        let request = Request::new(measure).during(When::Month(offer.release.period.parse()?));
+        let request =
+            slice.at.iter().fold(request, |request, (key, code)| request.only(*key, [code]));
+        let line = Line {
+            at: slice.at.clone(),
+            ..Line::new(request, [offer.ends.0, offer.ends.1].map(Axis::Key))
         };
+        let mut view = View::of(shelf, [line])?;
+        view.entries.retain(|flow| flow.estimate.value().is_some());
+        Ok(view)
+    };
+    let (mut chosen, size) =
+        (published(offer.people)?, |flow: &Entry<'_>| flow.estimate.value().unwrap_or_default());
+    for measure in [&DAILY_TRIPS, &TRIPS].into_iter().filter(|_| !offer.is_of_commuters()) {
+        let trips = published(measure)?;
+        if trips.entries.is_empty() {
+            continue;
+        }
         let with_trips: HashSet<&[String]> =
-            trips.estimates.iter().map(|flow| &flow.labels[..]).collect();
+            trips.entries.iter().map(|flow| &flow.estimate.labels[..]).collect();
         let [covered, others] = [true, false].map(|has_trips| {
             let people = chosen
-                .1
-                .estimates
+                .entries
                 .iter()
-                .filter(|flow| with_trips.contains(&flow.labels[..]) == has_trips);
-            people.filter_map(Estimate::value).sum::<f64>()
+                .filter(|flow| with_trips.contains(&flow.estimate.labels[..]) == has_trips);
+            people.map(size).sum::<f64>()
         });
         if 4.0 * covered >= others {
-            chosen = (request, trips);
+            chosen = trips;
         }
         break;
     }
-    let size = |flow: &Estimate| flow.value().unwrap_or_default();
-    chosen.1.estimates.sort_by(|first, second| size(second).total_cmp(&size(first)));
-    Ok(Some(chosen))
+    chosen.entries.sort_by(|first, second| size(second).total_cmp(&size(first)));
+    Ok(chosen)
 }
 
 fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
@@ -179,46 +165,8 @@ fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
     let focus = within(offer.level);
     let slice =
         offer.slices.iter().find(|it| it.code == visit.field("time")).unwrap_or(&offer.slices[0]);
-    let Some((request, mut answer)) = flows(shelf, offer, slice)? else { return Ok(Some(brief)) };
-    let flows: Vec<Flow> = answer.estimates.drain(..).map(|estimate| Flow { estimate }).collect();
-    let table = answer.table.clone();
-    let cut = Cut { at: slice.at.clone(), ..Cut::of(request, answer) };
-    let touches = |it: &&Flow| focus.is_none_or(|own| it.start() == own || it.end() == own);
-    let between = flows.iter().filter(touches).filter(|it| it.start() != it.end());
-    // A pool lies around one place, and is larger than its pairs: it is shown with that place, and is never the largest flow.
-    let drawn: Vec<&Flow> =
-        between.filter(|it| focus.is_some() || !is_pool(it.end())).take(DRAWN).collect();
-    let largest = drawn.iter().copied().find(|it| !is_pool(it.end()));
-    let pools = focus
-        .map(|place| shelf.estimator.pool_members(cut.release, &table, place))
-        .transpose()?
-        .unwrap_or_default();
-
-    let mut map = offer.list(shelf, &cut, ("flows", Form::Map), &drawn);
-    map.more = offer.map(shelf, &drawn, focus, pools).shown(gazetteer);
-    let ends = |is_wanted: &dyn Fn(&Flow) -> bool| drawn.iter().copied().find(|it| is_wanted(it));
-    let inside = flows.iter().filter(touches).find(|it| it.start() == it.end());
-    let back =
-        largest.and_then(|top| ends(&|it| it.start() == top.end() && it.end() == top.start()));
-    // A two-way pair prints one figure in both directions, which is no finding about the way back.
-    let is_two_way = shelf
-        .source
-        .readable
-        .pools(cut.release)?
-        .tables
-        .get(&table)
-        .is_some_and(|pools| pools.both_ways);
-    let back = back.filter(|_| !is_two_way);
-    for (id, flow) in [("largest", largest), ("back", back), ("inside", inside)] {
-        brief.figures.extend(flow.map(|it| offer.list(shelf, &cut, (id, Form::Figure), &[it])));
-    }
-    brief.panels = vec![map, offer.list(shelf, &cut, ("top_flows", Form::Ranked), &drawn)];
-    brief.panels.extend(offer.matrix(shelf, &cut, &flows, flows.iter().filter(touches)));
-    let pooled: Vec<&Flow> =
-        flows.iter().filter(|it| focus.is_none() && is_pool(it.end())).take(DRAWN).collect();
-    if !pooled.is_empty() {
-        brief.panels.push(offer.list(shelf, &cut, ("pooled_flows", Form::Ranked), &pooled));
-    }
+    let view = flows(shelf, offer, slice)?;
+    offer.add_presets(shelf, &view, focus, &mut brief)?;
     let tab = |it: &Offer<'_>| {
         let query = [("kind", it.ends.0.name()), ("place", typed), ("month", visit.field("month"))];
         let link = address("/flows", query.into_iter().filter(|it| !it.1.is_empty()));
@@ -230,8 +178,8 @@ fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
     });
     let mut checked = None;
     if offer.release.properties().rows == Rows::Trips && focus.is_none() {
-        brief.panels.extend(checks::panels(shelf, &cut)?);
-        checked = checks::figures(shelf, &cut, &flows)?;
+        brief.panels.extend(checks::panels(shelf, &view.lines[0])?);
+        checked = checks::figures(shelf, &view)?;
     }
     brief.values = json!({
         "tabs": offers.iter().map(tab).collect::<Vec<_>>(), "kind": offer.ends.0, "is_of_commuters": offer.is_of_commuters(),
@@ -241,18 +189,26 @@ fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
     Ok(Some(brief))
 }
 
-impl Flow {
+/// The places of the matrix: those that some ranked flows name first.
+fn first_places<'view, 'page: 'view>(
+    flows: impl Iterator<Item = &'view Entry<'page>>,
+) -> Vec<&'view str> {
+    let mut places: Vec<&str> = Vec::new();
+    for code in flows.flat_map(|flow| [flow.start(), flow.end()]) {
+        if places.len() < SIDE && !places.contains(&code) && !is_pool(code) {
+            places.push(code);
+        }
+    }
+    places
+}
+
+impl Entry<'_> {
     fn start(&self) -> &str {
         &self.estimate.labels[0]
     }
 
     fn end(&self) -> &str {
         &self.estimate.labels[1]
-    }
-
-    /// With the code of its start.
-    fn cell(&self) -> Cell {
-        Cell::of(&self.estimate)
     }
 }
 
@@ -261,88 +217,113 @@ impl Offer<'_> {
         self.release.properties().rows == Rows::Commuters
     }
 
-    /// The section of the texts that names its measures.
-    fn words(&self) -> &'static str {
-        if self.is_of_commuters() { "commuters" } else { "flow" }
-    }
-
-    /// A row for each flow.
-    fn list(
+    /// The largest flows of a view as figures, on a map, in a list and as a matrix; with `focus`, those of one place.
+    fn add_presets<'page>(
         &self,
-        shelf: &Shelf<'_>,
-        cut: &Cut<'_>,
-        kind: (&'static str, Form),
-        flows: &[&Flow],
-    ) -> Panel {
-        let row = |it: &&Flow| {
-            let to = Some(Box::new(shelf.label(self.ends.1, it.end())));
-            Label { to, link: None, ..shelf.label(self.ends.0, it.start()) }
-        };
-        let mut series = shelf.series(0, cut);
-        series.cells = flows.iter().map(|it| it.cell()).collect();
-        let (rows, words) = (flows.iter().map(row).collect(), self.words());
-        Panel { rows, series: vec![series], words, ..shelf.panel(kind, cut) }
-    }
-
-    fn map(
-        &self,
-        shelf: &Shelf<'_>,
-        flows: &[&Flow],
+        shelf: &Shelf<'page>,
+        view: &View<'page>,
         focus: Option<&str>,
-        pools: PoolMembers,
-    ) -> Map {
-        let (gazetteer, mut centres) = (&shelf.visit.portal.gazetteer, BTreeMap::new());
+        brief: &mut Brief,
+    ) -> Result<()> {
+        let preset = |id, form, flows: &[&Entry<'page>]| {
+            let (measure, words) =
+                if self.is_of_commuters() { ("rows", "commuters") } else { (view.column, "flow") };
+            let pivot =
+                Pivot { column_axis: (form == Form::Matrix).then_some(1), ..Pivot::default() };
+            let mut panel = view.pivot(
+                shelf,
+                Panel { id, form, measure, words, ..Panel::default() },
+                pivot,
+                flows.iter().copied(),
+            );
+            if let Some(place) = focus.filter(|_| form != Form::Matrix) {
+                panel.explorer.retain(|(field, _)| *field != "and");
+                panel.explorer.push(("of", place.to_owned()));
+            }
+            panel
+        };
+        let touching = || {
+            view.entries.iter().filter(|flow| {
+                focus.is_none_or(|place| flow.start() == place || flow.end() == place)
+            })
+        };
+        // A pool lies around one place, and is larger than its pairs: it is shown with that place, and is never the largest flow.
+        let between = touching()
+            .filter(|flow| flow.start() != flow.end() && (focus.is_some() || !is_pool(flow.end())));
+        let drawn: Vec<&Entry<'_>> = between.take(DRAWN).collect();
+        let largest = drawn.iter().copied().find(|flow| !is_pool(flow.end()));
+        // A two-way pair prints one figure in both directions, which is no finding about the way back.
+        let is_two_way = shelf
+            .source
+            .readable
+            .pools(self.release)?
+            .tables
+            .get(&view.table)
+            .is_some_and(|pools| pools.both_ways);
+        let back = largest.filter(|_| !is_two_way).and_then(|top| {
+            drawn
+                .iter()
+                .copied()
+                .find(|flow| flow.start() == top.end() && flow.end() == top.start())
+        });
+        for (id, flow) in [
+            ("largest", largest),
+            ("back", back),
+            ("inside", touching().find(|flow| flow.start() == flow.end())),
+        ] {
+            brief.figures.extend(flow.map(|flow| preset(id, Form::Figure, &[flow])));
+        }
+
+        let mut mapped = preset("flows", Form::Map, &drawn);
+        let pools =
+            focus.map(|place| view.pools_around(shelf, place)).transpose()?.unwrap_or_default();
+        let leaving = drawn.iter().filter(|flow| focus == Some(flow.start()));
+        let partners: Vec<Cell> = leaving
+            .map(|flow| Cell { code: flow.end().to_owned(), ..Cell::of(&flow.estimate) })
+            .collect();
         let mut map = if pools.is_empty() {
             Map::of(self.level, &[], Vec::new())
         } else {
-            let leaving = flows.iter().filter(|it| focus == Some(it.start()));
-            let partners: Vec<Cell> =
-                leaving.map(|it| Cell { code: it.end().to_owned(), ..it.cell() }).collect();
             Map::of_partners(&partners, pools)
         };
-        for it in flows {
-            let [from, to] = [it.start(), it.end()].map(|code| {
-                *centres.entry(code).or_insert_with(|| gazetteer.centre(self.level, code))
-            });
-            let codes = [it.start(), it.end()].map(str::to_owned);
-            map.lines.extend(from.zip(to).map(|ends| Line {
-                codes,
-                ends,
-                value: it.cell().rounded().value.unwrap_or_default(),
-                range: it.cell().rounded().ends(),
-            }));
-        }
+        map.lines = mapped
+            .map(shelf, PoolMembers::default())
+            .map(|arrows| arrows.lines)
+            .unwrap_or_default();
         map.chosen = focus.into_iter().map(str::to_owned).collect();
-        let kept = ["time", "month"].map(|it| (it, shelf.visit.field(it)));
-        map.leading_to(Some(address(
+        let kept = ["time", "month"].map(|field| (field, shelf.visit.field(field)));
+        let link = address(
             "/flows",
             kept.into_iter().chain([("kind", self.ends.0.name()), ("place", "")]),
-        )))
-    }
+        );
+        mapped.more = map.leading_to(Some(link)).shown(&shelf.visit.portal.gazetteer);
+        let ranked = Panel {
+            also_from: vec![brief::origin(self.release)],
+            ..preset("top_flows", Form::Ranked, &drawn)
+        };
+        brief.panels = vec![mapped, ranked];
 
-    /// All flows between the places that the `ranked` ones name first.
-    fn matrix<'all>(
-        &self,
-        shelf: &Shelf<'_>,
-        cut: &Cut<'_>,
-        flows: &[Flow],
-        ranked: impl Iterator<Item = &'all Flow>,
-    ) -> Option<Panel> {
-        let mut places: Vec<&str> = Vec::new();
-        for code in ranked.flat_map(|it| [it.start(), it.end()]) {
-            if places.len() < SIDE && !places.contains(&code) && !is_pool(code) {
-                places.push(code);
-            }
-        }
-        let mut panel = Panel { words: self.words(), ..shelf.panel(("matrix", Form::Matrix), cut) };
-        panel.rows = places.iter().map(|it| shelf.label(self.ends.0, it)).collect();
-        for to in &places {
-            let own = flows.iter().filter(|it| it.end() == *to && places.contains(&it.start()));
-            let mut series = shelf.series(0, cut);
-            series.part = Some(shelf.label(self.ends.1, to));
-            series.cells = own.map(Flow::cell).collect();
-            shelf.add(&mut panel, cut.by, series);
-        }
-        (!places.is_empty()).then_some(panel)
+        let places = first_places(touching());
+        let position = |code: &str| places.iter().position(|place| *place == code);
+        let mut among: Vec<&Entry<'_>> = view
+            .entries
+            .iter()
+            .filter(|flow| position(flow.start()).and(position(flow.end())).is_some())
+            .collect();
+        among.sort_by_key(|flow| position(flow.start()));
+        let mut matrix = preset("matrix", Form::Matrix, &among);
+        matrix.series.sort_by_key(|series| position(&series.part.as_ref()?.code));
+        let pooled: Vec<&Entry<'_>> = view
+            .entries
+            .iter()
+            .filter(|flow| focus.is_none() && is_pool(flow.end()))
+            .take(DRAWN)
+            .collect();
+        brief.panels.extend(
+            [matrix, preset("pooled_flows", Form::Ranked, &pooled)]
+                .into_iter()
+                .filter(|panel| !panel.rows.is_empty()),
+        );
+        Ok(())
     }
 }

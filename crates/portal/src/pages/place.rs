@@ -12,12 +12,12 @@ use axum::Extension;
 use axum::response::Response;
 use error::Result;
 use publication::dimension::Dimension;
-use reference::{Level, OwnZone};
 use serde_json::{Value, json};
 
-use crate::brief::{self, Anchor, Brief, Cut, Panel, Question, Shelf, Subject};
+use crate::brief::{self, Brief, Cut, Label, Panel, Question, Shelf, Subject};
 use crate::find;
 use crate::page::Answer;
+use crate::subjects::Names;
 use crate::visit::Visiting;
 
 /// The fields that name the other places.
@@ -36,33 +36,25 @@ pub async fn show(Extension(visit): Visiting) -> Answer<Response> {
     brief::answer(&visit, describe).await
 }
 
-/// A district, a local authority or an own zone, by the key of its people.
-fn subject(shelf: &Shelf<'_>, key: Dimension, code: &str) -> Subject {
-    let anchor = |key, code: &str, is_wider| Anchor { key, code: code.to_owned(), is_wider };
-    let mut anchors = vec![anchor(key, code, false)];
-    if key == Dimension::PresentIn {
-        let lad = shelf.visit.portal.gazetteer.district(code).and_then(|it| it.within(Level::Lad));
-        anchors.push(anchor(Dimension::District, code, false));
-        anchors.extend(lad.map(|it| anchor(Dimension::PresentLad, it, true)));
-    } else if key == Dimension::PresentLad {
-        anchors.push(anchor(Dimension::Lad, code, false));
-    }
-    Subject { label: shelf.label(key, code), anchors }
-}
-
 fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
     let (visit, gazetteer) = (shelf.visit, &shelf.visit.portal.gazetteer);
-    let zones = find::zones(visit, &shelf.source.partner)?;
+    let names = Names::new(shelf)?;
+    let zones = &names.zones;
     let is_known = |&(field, key): &(&str, Dimension)| match key.level() {
         Some(level) => gazetteer.geography.position(level, visit.field(field)).is_some(),
         None => zones.iter().any(|it| it.name == visit.field(field)),
     };
     let fields =
         [("code", Dimension::PresentIn), ("lad", Dimension::PresentLad), ("zone", Dimension::Zone)];
-    let Some((field, key)) = fields.into_iter().find(is_known) else { return Ok(None) };
-    let code = visit.field(field);
-    let mut subjects = vec![subject(shelf, key, code)];
-    let unknown = add_rivals(shelf, &zones, key, &mut subjects);
+    let by_code = fields
+        .into_iter()
+        .find(is_known)
+        .map(|(field, key)| (field, names.place(key, visit.field(field))));
+    let by_name =
+        || Some(("of", names.read(visit.field("of")).subjects.into_iter().find(is_place)?));
+    let Some((field, first)) = by_code.or_else(by_name) else { return Ok(None) };
+    let (key, code, mut subjects) = (first.anchors[0].key, visit.field(field), vec![first]);
+    let unknown = add_rivals(shelf, &names, key, &mut subjects);
     let zone = zones.iter().find(|it| key.is_zone() && it.name == code);
 
     let footfall = shelf.cuts(&footfall::FOOTFALL, &subjects)?;
@@ -89,15 +81,20 @@ fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
         "has_visitors": shelf.cut(&Question { may_widen: true, ..footfall::FOOTFALL }, &subjects[0])?.is_some() || !footfall.is_empty(),
         "level": key.level().map(|it| gazetteer.level(it)),
         "area": gazetteer.district(code).filter(|_| field == "code").map(|it| &it.area),
-        "flows": (!key.is_zone()).then(|| shelf.link("/flows", ("place", code))),
+        "flows": (!key.is_zone() && field != "of").then(|| shelf.link("/flows", ("place", code))),
+        "awaited": zone.filter(|_| brief.figures.is_empty()).and_then(|zone| brief::Coming::of_zone(shelf, zone)),
     });
     Ok(Some(brief))
+}
+
+fn is_place(subject: &Subject) -> bool {
+    subject.anchors.iter().all(|anchor| !anchor.key.is_of_sites())
 }
 
 /// Adds the other places that a request names, each once; returns the texts that name none.
 fn add_rivals<'page>(
     shelf: &Shelf<'page>,
-    zones: &[OwnZone],
+    names: &Names<'_, '_>,
     kind: Dimension,
     subjects: &mut Vec<Subject>,
 ) -> Vec<&'page str> {
@@ -106,10 +103,18 @@ fn add_rivals<'page>(
         RIVALS.map(|it| shelf.visit.field(it).trim()).into_iter().filter(|it| !it.is_empty())
     {
         // Of several places, that with this code, or else one of the page's kind.
-        let found = find::places(shelf, zones, typed).into_iter();
-        match found.min_by_key(|(key, code)| (code != typed, *key != kind)) {
-            Some((_, code)) if subjects.iter().any(|it| it.label.code == code) => {}
-            Some((key, code)) => subjects.push(subject(shelf, key, &code)),
+        let found = find::places(shelf, &names.zones, typed)
+            .into_iter()
+            .min_by_key(|(key, code)| (code != typed, *key != kind));
+        let by_name = names.read(typed).subjects.into_iter().find(is_place);
+        let single = found.map(|(key, code)| names.place(key, &code));
+        match if subjects[0].label.key == Label::TERRITORY {
+            by_name.or(single)
+        } else {
+            single.or(by_name)
+        } {
+            Some(rival) if subjects.iter().any(|it| it.label.code == rival.label.code) => {}
+            Some(rival) => subjects.push(rival),
             None => unknown.push(typed),
         }
     }

@@ -12,11 +12,12 @@ use reference::{Level, OwnZone};
 use serde_json::{Value, json};
 
 use super::{place, site};
-use crate::brief::{self, Brief, Form, Panel, Question, Shelf, Subject};
+use crate::brief::{self, Brief, Form, Label, Panel, Question, Shelf, Subject};
+use crate::cells::PoolMembers;
 use crate::find::{districts, is_agreed, places, site_of_address, sites, zones};
 use crate::gazetteer::{Found, plain};
-use crate::map::Map;
 use crate::page::Answer;
+use crate::subjects::Names;
 use crate::visit::Visiting;
 
 /// The most results of each kind.
@@ -62,7 +63,13 @@ fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
         .take(LISTED)
         .map(|it| json!({ "domain": it.domain, "label": it.label, "category": it.category }));
     let levels = [Level::District, Level::Lad].map(|it| visit.portal.gazetteer.level(it));
+    let names = Names::new(shelf)?;
+    let town =
+        names.exactly(q).map(|subject| subject.label).filter(|label| label.key == Label::TERRITORY);
+    let lists =
+        names.lists.iter().filter(|list| !q.is_empty() && plain(&list.name).contains(&plain(q)));
     let values = json!({
+        "town": town, "lists": lists.map(|list| &list.name).collect::<Vec<_>>(),
         "q": q, "count": districts.len(), "found": districts.iter().take(LISTED).collect::<Vec<_>>(),
         "zones": labels(Dimension::Zone), "lads": labels(Dimension::PresentLad), "sites": sites.collect::<Vec<_>>(),
         "levels": levels, "credit": reference::TOWNS_ATTRIBUTION, "areas": partner.places.as_ref().map(Places::codes),
@@ -111,11 +118,7 @@ fn overview(shelf: &Shelf<'_>, zones: &[OwnZone]) -> Result<Vec<Panel>> {
         else {
             continue;
         };
-        let level = by.iter().find(|it| it.name() == panel.by).and_then(|it| it.level());
-        let mut map = Map::of_panel(level.unwrap_or(Level::District), &panel);
-        map = map.leading_to(Some(
-            shelf.link("/place", (if level == Some(Level::Lad) { "lad" } else { "code" }, "")),
-        ));
+        let Some(mut map) = panel.map(shelf, PoolMembers::default()) else { continue };
         for zone in zones.iter().take(LISTED) {
             map.add_zone(gazetteer, zone, shelf.label(Dimension::Zone, &zone.name).link.as_deref());
         }

@@ -113,6 +113,11 @@ pub fn chosen<'value>(values: &'value [impl AsRef<str>], wanted: &str, usual: &s
     find(wanted).or_else(|| find(usual)).or_else(|| all().next()).unwrap_or_default()
 }
 
+/// The days that a release measured, as the macro `days` takes them.
+pub fn days(release: &Manifest) -> Option<Value> {
+    release.days().map(|days| json!({ "loaded": days.loaded, "of": days.of, "which": days.which }))
+}
+
 /// What citation, licence, downloads and the account of the protection need.
 pub fn release(visit: &Visit, partner: &Partner, of: &Manifest) -> Value {
     let service = visit.portal.service;
@@ -122,7 +127,7 @@ pub fn release(visit: &Visit, partner: &Partner, of: &Manifest) -> Value {
     let agreement = visit.login.as_ref().and_then(|it| service.agreement(&it.user));
     json!({
         "id": of.id, "product": of.product, "period": of.period, "created": of.measured_on(),
-        "days": of.days().map(|it| json!({ "loaded": it.loaded, "of": it.of, "which": it.which })),
+        "days": days(of),
         "caveat": of.caveat(), "is_twin": is_twin,
         "synthetic": of.synthetic, "floor": of.floor, "rho": of.cost()[0], "epsilon": of.epsilon,
         "delta": of.epsilon_delta, "coverage": of.coverage,

@@ -11,8 +11,8 @@ use serde_json::json;
 
 use super::place::{changes, figures};
 use crate::brief::{self, Anchor, Brief, Form, Panel, Question, Shelf, Subject};
+use crate::cells::PoolMembers;
 use crate::find;
-use crate::map::Map;
 use crate::page::Answer;
 use crate::visit::Visiting;
 
@@ -77,7 +77,7 @@ pub async fn show(Extension(visit): Visiting) -> Answer<Response> {
 fn subject(shelf: &Shelf<'_>, domain: &str, category: &str) -> Subject {
     let anchors = [(Dimension::Site, domain, false), (Dimension::Category, category, true)];
     let anchors =
-        anchors.map(|(key, code, is_wider)| Anchor { key, code: code.to_owned(), is_wider });
+        anchors.map(|(key, code, is_wider)| Anchor { is_wider, ..Anchor::new(shelf, key, code) });
     Subject { label: shelf.label(Dimension::Site, domain), anchors: anchors.into() }
 }
 
@@ -127,10 +127,11 @@ fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
 /// Where the users of one site stay.
 fn map(shelf: &Shelf<'_>, subject: &[Subject]) -> Result<Option<Panel>> {
     let Some(mut panel) = shelf.ask(&MAP, subject)? else { return Ok(None) };
-    let level = MAP.by.iter().find(|it| it.name() == panel.by).and_then(|it| it.level());
-    let map = level.map(|it| Map::of_panel(it, &panel).shown(&shelf.visit.portal.gazetteer));
+    let map = panel
+        .map(shelf, PoolMembers::default())
+        .map(|map| map.shown(&shelf.visit.portal.gazetteer));
     panel.more = map.into();
-    Ok(Some(panel))
+    Ok(panel.more.is_object().then_some(panel))
 }
 
 /// The list and the members of a combination, such as `news: bbc.co.uk + sky.com`.

@@ -34,7 +34,7 @@ pub struct Estimate {
     /// Breakdowns: place, to, or keys such as day and hour.
     #[arg(long, value_name = "KEYS", requires = "measure")]
     by: Vec<String>,
-    /// count, which is the default; share, of the last breakdown; or index, where 100 is as among everybody.
+    /// count, which is the default; share, of the last breakdown; per_resident, for each 100; or index, where 100 is as among everybody.
     #[arg(long, value_name = "FORM", requires = "measure")]
     form: Option<String>,
     /// What to compare with: `before`, `year_before`, a period, or another place or site.

@@ -1,5 +1,7 @@
 //! `quorate zones`: own zones from circles and polygons, and the geography of another country.
 
+pub mod centres;
+
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
 
@@ -23,6 +25,8 @@ use crate::output::Output;
 pub enum Zones {
     /// Add a zone: the sectors whose centres lie in a circle or in polygons. A zone never changes.
     Add(Add),
+    /// Propose the centres of the largest towns as zones for everybody.
+    Centres(centres::Centres),
     /// List the zones, with their partners and sectors.
     List,
     /// Remove a zone that was never measured.
@@ -118,6 +122,7 @@ impl Zones {
         let instance = Instance::open(folder)?;
         match self {
             Self::Add(add) => add.run(&instance, output),
+            Self::Centres(centres) => centres.run(&instance, output),
             Self::Geography(geography) => geography.run(&instance, output),
             Self::Export => {
                 Output::raw(&ingest::geography::list(&*Vault::open(&instance)?.geography()?)?)

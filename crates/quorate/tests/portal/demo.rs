@@ -25,6 +25,7 @@ fn the_demo_ends_in_the_portal_and_its_door_opens_nowhere_else() {
     the_printed_line_reads_a_release(served);
     the_twins_sample_joins(served);
     the_public_and_a_report_count_the_same_hidden_numbers(served, &summary);
+    every_role_can_follow_its_links(served);
     a_partner_is_set_up_by_one_command(served);
     an_agreement_that_shows_nothing_says_why(served);
     a_change_of_policy_leads_with_its_effect(served);
@@ -107,6 +108,32 @@ fn it_releases_the_default_policy_and_goes_on_where_it_stopped(root: &Path, firs
     let second = json(root, "demo --no-serve");
     assert_eq!([&first["releases"], &first["loaded"]], [&second["releases"], &second["loaded"]]);
     assert_refused(root, "demo --subscribers 5000 --no-serve", "I62");
+}
+
+/// Roles of one group read the same figures, so each follows only the kinds of link that are new to it.
+fn every_role_can_follow_its_links(served: &Served) {
+    for group in [
+        &["buyer", "analyst", "officer", "reseller"][..],
+        &["authority"],
+        &["police"],
+        &["town-insight.corner-bakery"],
+    ] {
+        let mut seen = BTreeSet::new();
+        let follow = |role: &&str| {
+            crate::links::every_link_leads_somewhere(&mut entered(served, role), &mut seen)
+        };
+        assert!(group.iter().map(follow).sum::<usize>() > 15, "{group:?}");
+    }
+    assert!(
+        crate::links::every_link_leads_somewhere(&mut served.stranger(), &mut BTreeSet::new()) > 5
+    );
+    for subjects in ["", "Stevenage", "SG1; SG2"] {
+        crate::links::the_explorer_answers_what_it_offers(
+            &mut entered(served, "buyer"),
+            subjects,
+            25,
+        );
+    }
 }
 
 fn each_role_enters(served: &Served) {

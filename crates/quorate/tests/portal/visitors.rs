@@ -87,6 +87,8 @@ fn a_week_meets_the_one_before_and_last_years_within_an_agreement() {
         "{saved}"
     );
 
+    crate::explorer::views_hold_the_truth_and_stay_within_an_agreement(&served);
+    crate::explorer::a_list_is_its_partners_own_and_becomes_files(&served);
     let late = page("late-buyer", "code=HS1&week=2026-09-28");
     assert!(
         late.contains("(on 4 of 7 days)")

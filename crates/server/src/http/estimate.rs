@@ -25,7 +25,7 @@ use super::{Answer, Served};
         ("site" = Option<String>, Query, description = "Domains of listed sites"),
         ("period" = Option<String>, Query, description = "`2026-10`, `2026-W41`, `2026-10-07` or `2026-10-05..2026-10-11`; the newest month by default"),
         ("by" = Option<String>, Query, description = "Breakdowns: `place`, `to`, or keys such as `day`, `hour` and `age_band`"),
-        ("form" = Option<String>, Query, description = "`count`, `share` or `index`"),
+        ("form" = Option<String>, Query, description = "`count`, `share`, `per_resident` or `index`"),
         ("against" = Option<String>, Query, description = "`before`, `year_before`, a period, or another place or site"),
         ("basis" = Option<String>, Query, description = "`adults` or `customers`"),
     ),

@@ -180,6 +180,31 @@ impl Service {
         .await
     }
 
+    /// What a statement that a page wrote would cost an analyst of a buyer's partner, and the partner's budget.
+    ///
+    /// A price follows from the agreement, the ledger and published releases. No row is read, and no answer is shown.
+    ///
+    /// # Errors
+    /// As [`Self::quote`].
+    #[doc(hidden)]
+    pub async fn quote_for_analyst(
+        &'static self,
+        buyer: &Asker,
+        sql: String,
+    ) -> Result<(Quote, query::Remaining)> {
+        let _turn = self.limits.turn(buyer.user.name.as_str()).await;
+        let mut party = self.still(buyer)?.party();
+        if party.role == access::Role::Buyer {
+            (party.role, party.questions) = (access::Role::Analyst, true);
+        }
+        let partner = Partner::of(self.run.instance, self.run.policy, party)?;
+        self.in_session(buyer.database, partner, move |session| {
+            let remaining = session.remaining()?;
+            Ok((session.quote(&query::parse(&sql)?)?, remaining))
+        })
+        .await
+    }
+
     /// The answer to a statement, from the same planner that quotes it.
     ///
     /// # Errors

@@ -34,17 +34,13 @@ pub fn panels(shelf: &Shelf<'_>, zone: &OwnZone, most: usize) -> Result<Vec<Pane
             continue;
         }
         let by = &[Dimension::PresentIn, Dimension::District];
-        let Some(mut cut) = shelf.cut(&Question { by, ..question }, &everybody)? else { continue };
-        let of_place = |code: &&str| {
-            cut.estimates.iter().find(|estimate| estimate.labels[0] == *code).cloned()
-        };
-        cut.estimates = near.iter().filter_map(of_place).collect();
-        if cut.has_figure() {
-            let mut panel = Panel {
-                more: json!({ "own": own }),
-                ..shelf.panel((question.id, Form::Bars), &cut)
-            };
-            shelf.add(&mut panel, cut.by, shelf.series(0, &cut));
+        let Some(cut) = shelf.cut(&Question { by, ..question }, &everybody)? else { continue };
+        let panel = shelf.among(
+            &cut,
+            &near,
+            Panel { more: json!({ "own": own }), ..cut.blank(question.id, Form::Bars) },
+        )?;
+        if panel.series.iter().flat_map(|series| &series.cells).any(|cell| cell.value.is_some()) {
             panels.push(panel);
         }
     }

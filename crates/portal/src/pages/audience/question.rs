@@ -125,6 +125,21 @@ impl Statement {
         statement
     }
 
+    /// The statement that counts people, from the expression of each `SELECT`'s code and its text from `FROM` on.
+    pub fn of_people(selects: &[[String; 2]], is_weighted: bool) -> Self {
+        let select = |[code, rest]: &[String; 2]| {
+            [format!("'{}' AS part, {code} AS code", Part::People.name()), rest.clone()]
+        };
+        Self {
+            selects: selects.iter().map(select).collect(),
+            has_time: false,
+            groups: None,
+            audience: Vec::new(),
+            days: None,
+            is_weighted,
+        }
+    }
+
     pub fn add(&mut self, part: Part, rows: Rows, condition: Option<&String>) {
         let audience =
             if matches!(part, Part::AllBase | Part::AllPeople) { &[] } else { &self.audience[..] };
@@ -166,7 +181,22 @@ impl Statement {
     /// The prices, and the answer if it is free. A refusal is part of the page, which still has what is released.
     pub async fn look_up(&self, visit: &Visit) -> Answer<Outcome> {
         if !visit.login()?.user.role.may(Act::Questions) {
-            return Ok(Outcome { offer: json!({ "needs_analyst": true }), counts: None });
+            let offer = match visit
+                .portal
+                .service
+                .quote_for_analyst(&console::asker(visit)?, self.sql())
+                .await
+            {
+                Ok((quote, remaining)) => {
+                    let prices =
+                        if self.has_time { menu::for_sums(&quote.prices) } else { quote.prices };
+                    let is_stored = prices.iter().any(|price| price.rho.is_none());
+                    json!({ "needs_analyst": true, "suggested": Menu::of(&prices, self.groups).suggested, "budget": remaining.of, "is_stored": is_stored })
+                }
+                // The analyst is told why.
+                Err(_) => json!({ "needs_analyst": true }),
+            };
+            return Ok(Outcome { offer, counts: None });
         }
         match self.priced(visit).await {
             Err(Refusal::Told(_, told)) => {
@@ -240,19 +270,30 @@ fn read(batch: &RecordBatch, measure: &'static str, numbers: &mut Numbers) -> Re
 }
 
 impl Counts {
+    fn estimate(&self, visit: &Visit, part: Part, code: &str, measure: &str) -> Option<Estimate> {
+        let number = |numbers: &Numbers| numbers.get(part.name())?.get(code)?.get(measure).copied();
+        let name = format!("{} {code} {measure}", part.name());
+        Some(Estimate::of_question(
+            &name,
+            number(&self.printed)?,
+            number(&self.customers)?,
+            floor(visit),
+        ))
+    }
+
+    /// The code and the people of each published group.
+    pub fn people(&self, visit: &Visit) -> Vec<(&str, Estimate)> {
+        let codes = self.printed.get(Part::People.name()).into_iter().flat_map(BTreeMap::keys);
+        codes
+            .filter_map(|code| {
+                Some((code.as_str(), self.estimate(visit, Part::People, code, "people")?))
+            })
+            .collect()
+    }
+
     /// A row for each published group of `people`, with its reach in `base`.
     pub fn rows(&self, visit: &Visit, people: Part, base: Part) -> Vec<Row> {
-        let estimate = |part: Part, code: &str, measure| {
-            let number =
-                |numbers: &Numbers| numbers.get(part.name())?.get(code)?.get(measure).copied();
-            let name = format!("{} {code} {measure}", part.name());
-            Some(Estimate::of_question(
-                &name,
-                number(&self.printed)?,
-                number(&self.customers)?,
-                floor(visit),
-            ))
-        };
+        let estimate = |part, code: &str, measure| self.estimate(visit, part, code, measure);
         let row = |code: &String| {
             let users = estimate(people, code, "people")?;
             let per_user = |measure| {

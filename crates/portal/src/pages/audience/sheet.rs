@@ -6,6 +6,7 @@ use reference::for_sheet;
 use serde_json::Value;
 
 use super::Row;
+use crate::brief::{Form, Label, Panel, Series};
 use crate::page::{Answer, CSV, attachment};
 use crate::visit::Visit;
 
@@ -74,4 +75,39 @@ fn written(page: &Value, rows: &[Row]) -> csv::Result<Vec<u8>> {
         writer.write_record(line.iter().chain(&shared).map(|it| for_sheet(it).into_owned()))?;
     }
     Ok(writer.into_inner().map_err(csv::IntoInnerError::into_error)?)
+}
+
+/// A panel for each figure that any row has, for a workbook, slides or a PDF. `sources` name the releases.
+pub fn panels(sources: &[Panel], rows: &[Row]) -> Vec<Panel> {
+    let mut origins: Vec<_> = sources.iter().flat_map(Panel::origins).cloned().collect();
+    let also_from = origins.split_off(origins.len().min(1));
+    let measures = [
+        ("audience", "count"),
+        ("reach", "count"),
+        ("audience", "index"),
+        ("minutes_per_user", "count"),
+        ("visits_per_user", "count"),
+    ];
+    let panel = |(position, (measure, expressed_as)): (usize, (&'static str, &'static str))| {
+        let by = if rows.iter().all(|row| row.category.is_empty()) { "category" } else { "site" };
+        let figure = |row: &Row| {
+            [&row.people, &row.reach, &row.index, &row.minutes, &row.visits][position].clone()
+        };
+        let (rows, cells) =
+            rows.iter().filter_map(|row| Some((Label::plain(by, &row.code), figure(row)?))).unzip();
+        Panel {
+            id: measure,
+            form: Form::Ranked,
+            by,
+            measure,
+            defined_by: measure,
+            words: "estimate",
+            expressed_as,
+            rows,
+            series: vec![Series { origins: origins.clone(), cells, ..Series::default() }],
+            also_from: also_from.clone(),
+            ..Panel::default()
+        }
+    };
+    measures.into_iter().enumerate().map(panel).filter(|panel| !panel.rows.is_empty()).collect()
 }

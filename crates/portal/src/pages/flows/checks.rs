@@ -9,28 +9,28 @@ use publication::dimension::Dimension::{
 use publication::pools::is_pool;
 use serde_json::{Value, json};
 
-use super::Flow;
-use crate::brief::{Cut, Form, Panel, Shelf};
+use crate::brief::{Axis, Form, Line, Panel, Shelf, View};
 use crate::cells::Cell;
 
-/// All trips of the month of a cut, by purpose and by length.
-pub fn panels(shelf: &Shelf<'_>, shown: &Cut<'_>) -> Result<Vec<Panel>> {
+/// All trips of the month of a line, by purpose and by length.
+pub fn panels(shelf: &Shelf<'_>, shown: &Line) -> Result<Vec<Panel>> {
     let mut panels = Vec::new();
     for (id, by) in [("purposes", Purpose), ("lengths", DistanceBand)] {
-        if let Some(cut) =
-            shelf.run(shown.request.without(|_| true).of(&TRIPS).by(by))?.filter(Cut::has_figure)
-        {
-            let mut panel = Panel { words: "flow", ..shelf.panel((id, Form::Bars), &cut) };
-            shelf.add(&mut panel, cut.by, shelf.series(0, &cut));
-            panels.push(panel);
-        }
+        let view = View::of(
+            shelf,
+            [Line::new(shown.request.without(|_| true).of(&TRIPS), [Axis::Key(by)])],
+        )?;
+        let blank =
+            Panel { id, form: Form::Bars, measure: view.column, words: "flow", ..Panel::default() };
+        panels.extend(view.published().next().map(|_| view.panel(shelf, blank)));
     }
     Ok(panels)
 }
 
-/// Trip rate, mean length, symmetry, and how much of all trips the `flows` of a cut hold.
+/// Trip rate, mean length, symmetry, and how much of all trips the flows of a view hold.
 /// `None` for a reader of some places only, who lacks the totals.
-pub fn figures(shelf: &Shelf<'_>, shown: &Cut<'_>, flows: &[Flow]) -> Result<Option<Value>> {
+pub fn figures(shelf: &Shelf<'_>, view: &View<'_>) -> Result<Option<Value>> {
+    let (shown, flows) = (&view.lines[0], &view.entries);
     if shelf.source.partner.places.is_some() {
         return Ok(None);
     }
@@ -43,9 +43,9 @@ pub fn figures(shelf: &Shelf<'_>, shown: &Cut<'_>, flows: &[Flow]) -> Result<Opt
     };
     let mean = |measure| -> Result<Cell> {
         let estimate = shelf.figure(&of_all.clone().of(measure))?;
-        Ok(Cell { decimals: 2, ..estimate.as_ref().map(Cell::of).unwrap_or_default() })
+        Ok(estimate.as_ref().map(Cell::of).unwrap_or_default())
     };
-    let has_total = shown.by != Some(OriginLad)
+    let has_total = shown.axes[0] != Axis::Key(OriginLad)
         && *shown.request.measure != TRAVELLERS
         && matches!(shown.at[..], [(DayType, _)]);
     let total =

@@ -60,7 +60,17 @@ pub fn panels(
         level: gazetteer.level(level),
         ..blank("catchment_map", Form::Map)
     };
-    shelf.add(&mut panel, Some(catchment.by), Series { cells: shares, ..series.clone() });
+    panel.rows = shares.iter().map(|share| shelf.label(catchment.by, &share.code)).collect();
+    panel.series.push(Series { cells: shares, ..series.clone() });
+    panel.defined_by = if catchment.has_residents { "people" } else { "visitors" };
+    let fields = [
+        ("measure", panel.defined_by),
+        ("of", place.token()),
+        ("period", &catchment.release.period),
+        ("by", panel.by),
+        ("form", "share"),
+    ];
+    panel.explorer = fields.map(|(field, value)| (field, value.to_owned())).into();
     // A pool of one place is that place.
     for row in &mut panel.rows {
         if let Some([only]) = catchment.pools.get(&row.code).map(Vec::as_slice) {

@@ -144,10 +144,10 @@ fn nearby(shelf: &Shelf<'_>, answer: &Cut<'_>, subjects: &[Subject]) -> Result<O
     let Some((anchor, level)) = answer.anchor.and_then(|it| Some((it, it.key.level()?))) else {
         return Ok(None);
     };
-    let Some(centre) = gazetteer.centre(level, &anchor.code) else { return Ok(None) };
+    let Some(centre) = gazetteer.centre(level, &anchor.codes[0]) else { return Ok(None) };
     let near = map::nearest(gazetteer, centre).into_iter().filter_map(|it| it.1.within(level));
     let codes: Vec<&str> = near.collect();
-    let around = answer.request.clone().only(anchor.key, codes).by(anchor.key);
+    let around = answer.request.clone().only(anchor.key, codes.iter().copied()).by(anchor.key);
     let Some(cut) = shelf.run(around.clone())? else { return Ok(None) };
     let cut = Cut { at: answer.at.clone(), ..cut };
     let at_any_time = answer
@@ -159,10 +159,10 @@ fn nearby(shelf: &Shelf<'_>, answer: &Cut<'_>, subjects: &[Subject]) -> Result<O
         .into_iter()
         .flat_map(|cut| cut.estimates)
         .filter_map(|estimate| estimate.value());
-    let mut panel = shelf.panel(("nearby", Form::Map), &cut);
-    shelf.add(&mut panel, cut.by, shelf.series(0, &cut));
+    let mut panel = shelf.among(&cut, &codes, cut.blank("nearby", Form::Map))?;
     panel.rank();
-    let mut map = Map::of(level, &cut.cells(), amounts.collect());
+    let mut map =
+        Map::of(level, panel.series.first().map_or(&[], |series| &series.cells), amounts.collect());
     map.around = Some(centre);
     map.chosen = subjects.iter().map(|it| it.label.code.clone()).collect();
     map = map.leading_to(Some(

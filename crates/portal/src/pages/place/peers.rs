@@ -18,7 +18,8 @@ const SIZE_RATIO_MAX: f64 = 2.0;
 
 /// `footfall` is that of the place; `None` if the reader sees no place to rank it against.
 pub fn panel(shelf: &Shelf<'_>, footfall: &Cut<'_>) -> Result<Option<Panel>> {
-    let Some(place) = footfall.anchor else { return Ok(None) };
+    let single = footfall.anchor.and_then(|anchor| Some((anchor, anchor.code()?)));
+    let Some((place, code)) = single else { return Ok(None) };
     let Some(mut cut) =
         shelf.run(footfall.request.without(|key| key == place.key).by(place.key))?
     else {
@@ -36,29 +37,30 @@ pub fn panel(shelf: &Shelf<'_>, footfall: &Cut<'_>) -> Result<Option<Panel>> {
         .filter_map(|size| Some((size.labels[0].as_str(), size.value()?)));
     let codes: Vec<&str> =
         cut.estimates.iter().map(|estimate| estimate.labels[0].as_str()).collect();
-    let similar = similar(&place.code, &codes, &sizes.collect());
+    let similar = similar(code, &codes, &sizes.collect());
     let are_similar = similar.is_some();
     // Without them, as for own zones, it ranks among all of its kind.
     let mut peers: Vec<Estimate> = match similar {
         Some(positions) => {
             positions.into_iter().map(|position| cut.estimates[position].clone()).collect()
         }
-        None => cut.estimates,
+        None => cut.estimates.clone(),
     };
     peers.sort_by(|first, second| {
         second.value().unwrap_or_default().total_cmp(&first.value().unwrap_or_default())
     });
-    let position =
-        peers.iter().position(|peer| peer.labels[0] == place.code).filter(|_| peers.len() > 1);
+    let position = peers.iter().position(|peer| peer.labels[0] == code).filter(|_| peers.len() > 1);
     let Some(rank) = position.and_then(|position| finding::rank(&peers, position)) else {
         return Ok(None);
     };
     let more = json!({
-        "own": place.code, "rank": rank.rank, "of": rank.of, "best": rank.best, "worst": rank.worst, "are_similar": are_similar,
+        "own": code, "rank": rank.rank, "of": rank.of, "best": rank.best, "worst": rank.worst, "are_similar": are_similar,
     });
-    cut.estimates = peers.into_iter().skip(rank.rank.saturating_sub(PEERS)).take(PEERS).collect();
-    let mut panel = Panel { more, ..shelf.panel(("peers", Form::Bars), &cut) };
-    shelf.add(&mut panel, cut.by, shelf.series(0, &cut));
+    let shown = peers.iter().skip(rank.rank.saturating_sub(PEERS)).take(PEERS);
+    let shown: Vec<&str> = shown.map(|peer| peer.labels[0].as_str()).collect();
+    let mut panel = shelf.among(&cut, &shown, Panel { more, ..cut.blank("peers", Form::Bars) })?;
+    panel.explorer.retain(|(field, _)| *field != "by");
+    panel.explorer.push(("of", shown.join("; ")));
     Ok(Some(panel))
 }
 

@@ -1,18 +1,17 @@
 //! The visitors of a place: the people who stay there and live elsewhere.
 
-use std::ops::Range;
-
 use error::Result;
 use estimator::measure::{DAILY_VISITORS, VISITOR_HOURS, VISITORS};
-use estimator::{Estimate, State, finding};
-use publication::dimension::{DAY_TYPES, Dimension};
+use estimator::{Estimate, finding};
+use publication::dimension::Dimension;
 use reference::OwnZone;
 use serde_json::{Value, json};
 
 use super::footfall::{DAYS, DIFFERENT, FOOTFALL};
 use super::{catchment, changes, everybody, figures, peers, profile, week};
-use crate::brief::{Brief, Cut, Form, Label, Panel, Question, Series, Shelf, Subject};
+use crate::brief::{Axis, Brief, Cut, Form, Line, Panel, Question, Series, Shelf, Subject, View};
 use crate::cells::Cell;
+use crate::pages::explore::nearest_to;
 
 const HOURS: Question<'_> = Question {
     id: "footfall_hours",
@@ -30,15 +29,11 @@ const DAYPARTS: Question<'_> = Question {
     ..HOURS
 };
 
-/// Trading hours, and the evening economy as town centres report it; hours from 24 are those after midnight.
-const SPANS: [(&str, Range<u8>); 2] = [("trading", 9..18), ("evening", 18..30)];
-
 /// `zone` is the first subject, if that is an own zone.
 pub fn describe(shelf: &Shelf<'_>, subjects: &[Subject], zone: Option<&OwnZone>) -> Result<Brief> {
     let (figures, _) = figures(shelf, &[FOOTFALL, DIFFERENT], subjects)?;
     let footfall = shelf.cuts(&FOOTFALL, subjects)?;
-    let mut panels = Vec::from_iter(week::panel(shelf, subjects)?);
-    panels.extend(panels.first().map(|it| week::by_kind_of_day(shelf, it, subjects)).transpose()?);
+    let mut panels = week::panels(shelf, subjects)?;
     panels.extend(catchment::panels(shelf, subjects, zone)?);
     if let Some(mut hours) = shelf.ask(&HOURS, subjects)? {
         hours.series.iter_mut().for_each(add_peak);
@@ -52,6 +47,10 @@ pub fn describe(shelf: &Shelf<'_>, subjects: &[Subject], zone: Option<&OwnZone>)
         panels.extend(peers::panel(shelf, own)?);
     }
     panels.extend(shelf.trend(&footfall)?);
+    for (preset, id) in [("week", "nearest_days"), ("footfall_dayparts", "nearest_hours")] {
+        let preset = panels.iter().find(|panel| panel.id == preset);
+        panels.extend(preset.map(|preset| nearest_to(shelf, preset, id)).transpose()?.flatten());
+    }
     let values = json!({ "changes": changes(shelf, &footfall)?, "leaders": leaders(&footfall), "day_type": shelf.time.day_type });
     Ok(Brief { template: "place_visitors.html", values, figures, panels })
 }
@@ -90,35 +89,12 @@ fn spans(shelf: &Shelf<'_>, subjects: &[Subject]) -> Result<Option<Panel>> {
     let cuts = shelf
         .cuts(&Question { measures: FOOTFALL.measures, may_widen: false, ..HOURS }, subjects)?;
     let Some((_, first)) = cuts.first() else { return Ok(None) };
-    let mut panel = Panel {
-        by: "hours",
-        measure: "visitor_hours",
-        ..shelf.panel(("spans", Form::Bars), first)
+    let line = |(subject, cut): &(usize, Cut<'_>)| {
+        Line { request: cut.request.clone().of(&VISITOR_HOURS), ..Line::of(*subject, cut) }
+            .by(Axis::Hours)
     };
-    for (subject, mut cut) in cuts {
-        let of_place = cut.request.without(|key| key == Dimension::Hour).of(&VISITOR_HOURS);
-        (cut.at, cut.estimates) = (Vec::new(), Vec::new());
-        for day_type in DAY_TYPES {
-            for (name, span) in SPANS {
-                let hours = span.map(|hour| (hour % 24).to_string());
-                let sum = shelf.figure(
-                    &of_place
-                        .clone()
-                        .only(Dimension::DayType, [day_type])
-                        .only(Dimension::Hour, hours),
-                )?;
-                if let Some(mut sum) = sum.filter(|sum| sum.state != State::NotMeasured) {
-                    sum.labels = vec![format!("{day_type}_{name}")];
-                    cut.estimates.push(sum);
-                }
-            }
-        }
-        panel.add(shelf.series(subject, &cut), |code| Label {
-            key: "hours",
-            code: code.to_owned(),
-            ..Label::default()
-        });
-    }
+    let blank = Panel { measure: "visitor_hours", ..first.blank("spans", Form::Bars) };
+    let mut panel = View::of(shelf, cuts.iter().map(line))?.panel(shelf, blank);
     panel.retain(|it| it.value.is_some());
     Ok(Some(panel))
 }

@@ -1,0 +1,294 @@
+//! The choices of the explorer's form. Each is offered only if it can be answered beside those that were made.
+
+use std::collections::BTreeSet;
+
+use error::Result;
+use estimator::{Against, Form, Measure, Published, Request, When, measured_days};
+use jiff::civil::Date;
+use publication::dimension::{self, Dimension};
+use serde::Serialize;
+use serde_json::{Value, json};
+
+use super::fit::Fitted;
+use super::question::Question;
+use super::table::form_name;
+use super::tables::{Tables, direction_of};
+use super::wish::{Condition, End, FAMILIES, FORMS, Wish, family_of};
+use crate::brief::{Axis, Label, Line, View, dates_of, is_end, week_from, whole_weeks};
+
+/// A key with more labels than this is typed, and not chosen from a list.
+const LISTED_MAX: usize = 130;
+
+/// A breakdown that can be chosen.
+#[derive(Serialize)]
+struct Breakdown {
+    code: &'static str,
+    /// Its text, in the section of keys.
+    word: &'static str,
+    /// The related measure that has it, if the chosen one does not.
+    measure: Option<&'static str>,
+    is_priced: bool,
+}
+
+/// A key to which the view can be confined.
+#[derive(Serialize)]
+struct Narrowing {
+    key: &'static str,
+    word: &'static str,
+    first: String,
+    last: String,
+    /// None if it is typed.
+    labels: Option<Vec<Label>>,
+    /// Whether no table has all its labels together.
+    is_needed: bool,
+    /// Whether a span of labels can be added up.
+    has_span: bool,
+}
+
+/// `asked` is what the address said, and `fitted` what is shown.
+pub fn form(
+    tables: &Tables<'_, '_>,
+    asked: &Wish,
+    fitted: Option<&Fitted<'_>>,
+    may_ask: bool,
+) -> Result<Value> {
+    let wish = fitted.map_or(asked, |fitted| &fitted.wish);
+    let (mut families, anytime) = (Vec::new(), Wish { when: When::Newest, ..wish.bare() });
+    for family in &FAMILIES {
+        let mut measures = Vec::new();
+        for measure in family.measures {
+            measures.extend(
+                (*measure == wish.measure || tables.answers(&anytime.of(measure))?)
+                    .then_some(measure.name),
+            );
+        }
+        families.extend(
+            (!measures.is_empty()).then(|| json!({ "name": family.name, "measures": measures })),
+        );
+    }
+    // A breakdown that is only a question stays chosen, so that its price stays on the page.
+    let is_priced =
+        may_ask && Question::of(tables.shelf, asked).is_some() && asked.measure == wish.measure;
+    let chosen = if is_priced { &asked.axes } else { &wish.axes };
+    let mut breakdowns = Vec::new();
+    for position in 0..=chosen.len().min(1) {
+        let before =
+            Wish { axes: chosen[..position].to_vec(), conditions: Vec::new(), ..wish.clone() };
+        breakdowns.push(json!({
+            "chosen": chosen.get(position).map(|axis| code_of(wish, *axis).name()),
+            "offered": breakdowns_after(tables, &before, may_ask)?,
+        }));
+    }
+    let days = days_of(tables, wish.measure);
+    let months: Vec<String> =
+        tables.shelf.estimator.months(wish.measure).iter().map(ToString::to_string).collect();
+    let weeks: Vec<When> = whole_weeks(&days)
+        .into_iter()
+        .map(|start| When::Days(week_from(start).collect()))
+        .collect();
+    let mut has_dates = false;
+    for measure in family_of(wish.measure).measures {
+        let on_a_day = Wish {
+            when: When::Days(days.last().copied().into_iter().collect()),
+            conditions: Vec::new(),
+            ..wish.of(measure)
+        };
+        has_dates |= matches!(wish.when, When::Days(_)) || tables.answers(&on_a_day)?;
+    }
+    let other = if let Some(Against::When(when)) = &wish.against { when } else { &wish.when };
+    let ends = |when: &When| {
+        let measured: Vec<String> =
+            dates_of(when).iter().filter(|day| days.contains(day)).map(Date::to_string).collect();
+        json!({ "code": when.to_string(), "first": measured.first(), "last": measured.last() })
+    };
+    let mut form = json!({
+        "measure": wish.measure.name, "families": families, "breakdowns": breakdowns, "months": months,
+        "weeks": weeks.iter().filter(|_| has_dates).map(When::to_string).collect::<Vec<_>>(),
+        "days": days.iter().rev().filter(|_| has_dates).map(Date::to_string).collect::<Vec<_>>(),
+        "period": ends(&wish.when), "other": ends(other), "is_of_days": matches!(wish.when, When::Days(_)),
+        "directions": wish.is_of_flows().then(|| [End::From, End::To].map(|end| direction_of(wish.measure, end))),
+        "form": form_name(wish.form), "narrowings": [], "forms": [], "comparisons": [],
+    });
+    if let Some(fitted) = fitted {
+        form["narrowings"] = json!(narrowings(tables, wish)?);
+        (form["forms"], form["comparisons"]) =
+            (json!(forms(tables, fitted)?), json!(comparisons(tables, fitted)?));
+    }
+    Ok(form)
+}
+
+fn days_of(tables: &Tables<'_, '_>, measure: &Measure) -> BTreeSet<Date> {
+    let releases = measure
+        .measured_by()
+        .into_iter()
+        .flat_map(|product| tables.shelf.source.readable.releases(product));
+    releases.flat_map(measured_days).collect()
+}
+
+/// The one axis that the form has for several keys which mean the same to a reader.
+fn code_of(wish: &Wish, axis: Axis) -> Axis {
+    Axis::Key(match axis.key() {
+        Some(key) if wish.is_of_flows() && is_end(key) => Dimension::Destination,
+        Some(Dimension::Gender) => Dimension::GenderPlus,
+        Some(Dimension::ZoneSegment) => Dimension::Segment,
+        _ => return axis,
+    })
+}
+
+fn word_of(wish: &Wish, axis: Axis) -> &'static str {
+    if wish.is_of_flows() && axis == Axis::Key(Dimension::Destination) {
+        "other_end"
+    } else {
+        axis.name()
+    }
+}
+
+fn axes(wish: &Wish) -> impl Iterator<Item = Axis> {
+    let mut all: Vec<Axis> =
+        Axis::DERIVED.into_iter().chain(dimension::ALL.map(Axis::Key)).collect();
+    all.sort_by_key(|axis| (!axis.is_of_time(), axis.is_of_names()));
+    // A single place is not broken down by places of its kind.
+    let is_subject = |axis: &Axis| {
+        let is_single = |subject: &crate::brief::Subject| {
+            let mut anchors = subject
+                .anchors
+                .iter()
+                .filter_map(|anchor| super::tables::filter_of(wish.measure, anchor, End::From));
+            anchors.any(|filter| Some(filter.key) == axis.key() && filter.labels.len() == 1)
+        };
+        !wish.subjects.is_empty() && !wish.is_of_flows() && wish.subjects.iter().all(is_single)
+    };
+    all.into_iter().filter(move |axis| {
+        code_of(wish, *axis) == *axis
+            && wish.axes.iter().all(|other| code_of(wish, *other) != *axis)
+            && !is_subject(axis)
+    })
+}
+
+fn breakdowns_after(tables: &Tables<'_, '_>, wish: &Wish, may_ask: bool) -> Result<Vec<Breakdown>> {
+    let (mut offered, has_weeks) =
+        (Vec::new(), !whole_weeks(&days_of(tables, wish.measure)).is_empty());
+    for axis in axes(wish).filter(|axis| *axis != Axis::Week || has_weeks) {
+        let (longer, mut found) = (wish.by(axis), None);
+        for measure in [wish.measure].iter().chain(family_of(wish.measure).measures) {
+            if found.is_none() && tables.answers(&longer.of(measure))? {
+                found = Some(measure.name);
+            }
+        }
+        let is_priced = found.is_none()
+            && may_ask
+            && axis.key().is_some()
+            && Question::of(tables.shelf, &longer).is_some();
+        let measure = found.filter(|name| *name != wish.measure.name);
+        offered.extend((found.is_some() || is_priced).then(|| Breakdown {
+            code: axis.name(),
+            word: word_of(wish, axis),
+            measure,
+            is_priced,
+        }));
+    }
+    Ok(offered)
+}
+
+fn narrowings(tables: &Tables<'_, '_>, wish: &Wish) -> Result<Vec<Narrowing>> {
+    let mut all = Vec::new();
+    let shown = tables.lead(wish)?.map(|served| served.line.at).unwrap_or_default();
+    let is_free = |key: &Dimension| {
+        *key != Dimension::Day && wish.axes.iter().all(|axis| !axis.needs().contains(key))
+    };
+    for key in axes(wish).filter_map(Axis::key).filter(is_free) {
+        let is_key = |other: Dimension| code_of(wish, Axis::Key(other)) == Axis::Key(key);
+        let (chosen, others): (Vec<Condition>, Vec<Condition>) =
+            wish.conditions.iter().cloned().partition(|condition| is_key(condition.key));
+        let mut confined = Wish { conditions: others, ..wish.clone() };
+        let is_needed = tables
+            .lead(&confined)?
+            .is_none_or(|served| served.line.at.iter().any(|(fixed, _)| is_key(*fixed)));
+        confined.conditions.push(Condition { key, first: String::new(), last: String::new() });
+        let Some(served) = tables.lead(&confined)? else { continue };
+        let Some(&(in_table, _)) = served.line.at.iter().find(|(fixed, _)| is_key(*fixed)) else {
+            continue;
+        };
+        // Places and sites are typed into the first field.
+        if chosen.is_empty()
+            && !wish.is_of_flows()
+            && (wish.measure.subjects.contains(&key) || is_end(key))
+        {
+            continue;
+        }
+        let (labels, is_of_names) =
+            (Tables::labels(&served.layout, in_table)?, Axis::Key(key).is_of_names());
+        let current = shown.iter().find(|(fixed, _)| is_key(*fixed)).map_or("", |(_, code)| code);
+        let (first, last) = current.split_once("..").unwrap_or((current, ""));
+        let is_listed = labels.len() <= LISTED_MAX
+            && !is_end(key)
+            && !first.trim_end_matches('+').contains('+');
+        all.push(Narrowing {
+            key: key.name(),
+            word: word_of(wish, Axis::Key(key)),
+            first: chosen
+                .first()
+                .filter(|_| !is_listed)
+                .map_or(first, |condition| &condition.first)
+                .to_owned(),
+            last: last.to_owned(),
+            has_span: wish.measure.adds_over(in_table) && !is_of_names && labels.len() > 3,
+            labels: is_listed
+                .then(|| labels.iter().map(|label| tables.shelf.label(in_table, label)).collect()),
+            is_needed,
+        });
+    }
+    Ok(all)
+}
+
+/// The view's first line, confined to the places and sites of its largest number, with a changed request.
+fn sample<'page>(
+    tables: &Tables<'_, 'page>,
+    view: &View<'_>,
+    change: impl Fn(Request) -> Request,
+) -> Result<View<'page>> {
+    let size = |value: Option<f64>| value.unwrap_or_default();
+    let single = view.published().filter(|entry| {
+        !entry.estimate.labels.iter().any(|label| publication::pools::is_pool(label))
+    });
+    let largest = single.max_by(|first, second| {
+        size(first.estimate.value()).total_cmp(&size(second.estimate.value()))
+    });
+    let line = largest.map(|entry| {
+        let line = &view.lines[entry.line];
+        let mut request = line.request.clone();
+        request.against = None;
+        for (axis, label) in
+            line.axes.iter().zip(&entry.estimate.labels).filter(|_| view.entries.len() > 2_000)
+        {
+            if let Some(key) = axis.key().filter(|_| axis.is_of_names()) {
+                request = request.only(key, [label]);
+            }
+        }
+        Line { request: change(request), ..line.clone() }
+    });
+    View::of(tables.shelf, line)
+}
+
+fn forms(tables: &Tables<'_, '_>, fitted: &Fitted<'_>) -> Result<Vec<&'static str>> {
+    let mut offered = Vec::new();
+    for (name, form) in FORMS {
+        let is_offered = [Form::Count, fitted.wish.form].contains(&form)
+            || sample(tables, &fitted.view, |request| request.in_form(form))?
+                .published()
+                .next()
+                .is_some();
+        offered.extend(is_offered.then_some(name));
+    }
+    Ok(offered)
+}
+
+fn comparisons(tables: &Tables<'_, '_>, fitted: &Fitted<'_>) -> Result<Vec<&'static str>> {
+    let mut offered = Vec::new();
+    for (name, against) in [("before", Against::Before), ("year_before", Against::YearBefore)] {
+        let compared = sample(tables, &fitted.view, |request| request.against(against.clone()))?;
+        offered.extend(compared.against.is_some().then_some(name));
+    }
+    offered.extend((!fitted.wish.subjects.is_empty()).then_some("place"));
+    Ok(offered)
+}

@@ -1,0 +1,212 @@
+//! What an address asks of the explorer, before it is held against what is published.
+
+use estimator::measure as m;
+use estimator::{Against, Form, Measure, When};
+use publication::dimension::{self, Dimension};
+
+use crate::brief::{Axis, Subject};
+use crate::subjects::{Named, Names};
+
+/// Measures that answer the same kind of question, so that one may stand in for another.
+pub struct Family {
+    pub name: &'static str,
+    /// The most usual first.
+    pub measures: &'static [&'static Measure],
+}
+
+pub const FAMILIES: [Family; 6] = [
+    Family {
+        name: "footfall",
+        measures: &[&m::DAILY_VISITORS, &m::VISITS, &m::VISITORS, &m::VISITOR_HOURS],
+    },
+    Family {
+        name: "everybody",
+        measures: &[
+            &m::PRESENT,
+            &m::PEOPLE,
+            &m::STAYS,
+            &m::SHARED_PEOPLE,
+            &m::PRESENT_ON_ANY_DAY,
+            &m::ACTIVE_PHONES,
+            &m::ACTIVE_ON_ANY_DAY,
+        ],
+    },
+    Family { name: "homes", measures: &[&m::RESIDENTS] },
+    Family {
+        name: "movement",
+        measures: &[
+            &m::DAILY_TRIPS,
+            &m::TRIPS,
+            &m::TRAVELLERS,
+            &m::COMMUTERS,
+            &m::KILOMETRES,
+            &m::TRIP_LENGTH,
+            &m::TRIP_RATE,
+        ],
+    },
+    Family { name: "abroad", measures: &[&m::FOREIGN_VISITORS, &m::FOREIGN_NIGHTS] },
+    Family {
+        name: "web",
+        measures: &[
+            &m::AUDIENCE,
+            &m::REACH,
+            &m::DAILY_AUDIENCE,
+            &m::WEB_VISITS,
+            &m::WEB_MINUTES,
+            &m::VISITS_PER_USER,
+            &m::MINUTES_PER_USER,
+            &m::SHARED_AUDIENCE,
+            &m::LOCAL_AUDIENCE,
+        ],
+    },
+];
+
+pub const FORMS: [(&str, Form); 4] = [
+    ("count", Form::Count),
+    ("share", Form::Share),
+    ("per_resident", Form::PerResident),
+    ("index", Form::Index),
+];
+
+pub fn family_of(measure: &Measure) -> &'static Family {
+    FAMILIES.iter().find(|family| family.measures.contains(&measure)).unwrap_or(&FAMILIES[0])
+}
+
+/// Which end of a flow the subject is.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum End {
+    From,
+    To,
+}
+
+/// A key that figures are confined to.
+#[derive(Clone)]
+pub struct Condition {
+    pub key: Dimension,
+    /// A label, or for places and sites a typed name.
+    pub first: String,
+    /// The last label of a span that is added up, or empty.
+    pub last: String,
+}
+
+#[derive(Clone)]
+pub struct Wish {
+    pub measure: &'static Measure,
+    pub subjects: Vec<Subject>,
+    pub when: When,
+    pub axes: Vec<Axis>,
+    pub conditions: Vec<Condition>,
+    pub ends: &'static [End],
+    pub form: Form,
+    /// Another period.
+    pub against: Option<Against>,
+    /// Or another place or site.
+    pub rival: Option<Subject>,
+}
+
+impl Wish {
+    /// From the fields of an address. Also returns what its texts name beside the subjects.
+    pub fn read<'text>(names: &Names<'_, '_>, field: &dyn Fn(&str) -> &'text str) -> (Self, Named) {
+        let mut found = names.read(field("of"));
+        let mut rivals = names.read(if field("against") == "place" { field("rival") } else { "" });
+        found.unknown.append(&mut rivals.unknown);
+        let mut period = |name: &str| {
+            let text = match field(name) {
+                "dates" => {
+                    let mut days = ["first", "last"].map(|end| field(&format!("{name}_{end}")));
+                    days.sort_unstable();
+                    days.join("..").trim_start_matches('.').to_owned()
+                }
+                "place" => String::new(),
+                text => text.to_owned(),
+            };
+            let when = text.parse().ok();
+            found.unknown.extend((when.is_none() && !text.is_empty()).then_some(text));
+            when
+        };
+        let when = period("period").unwrap_or_default();
+        let against = match field("against") {
+            "before" => Some(Against::Before),
+            "year_before" => Some(Against::YearBefore),
+            _ => period("against").map(Against::When),
+        };
+        let mut axes: Vec<Axis> =
+            ["by", "and"].into_iter().filter_map(|name| Axis::named(field(name))).collect();
+        axes.dedup();
+        let condition = |key: Dimension| {
+            let [first, last] = [key.name().to_owned(), format!("{}_to", key.name())]
+                .map(|name| field(&name).trim().to_owned());
+            let is_free =
+                axes.iter().any(|axis| axis.needs().contains(&key)) || key == Dimension::Day;
+            (!first.is_empty() && !is_free).then_some(Condition { key, first, last })
+        };
+        let wish = Self {
+            measure: Measure::named(field("measure")).unwrap_or(&m::DAILY_VISITORS),
+            subjects: std::mem::take(&mut found.subjects),
+            when,
+            conditions: dimension::ALL.into_iter().filter_map(condition).collect(),
+            axes,
+            ends: match field("direction") {
+                "from" => &[End::From],
+                "to" => &[End::To],
+                _ => &[End::From, End::To],
+            },
+            form: FORMS
+                .iter()
+                .find(|(name, _)| *name == field("form"))
+                .map_or(Form::Count, |(_, form)| *form),
+            against,
+            rival: rivals.subjects.into_iter().next(),
+        };
+        (wish, found)
+    }
+
+    /// Whether its subjects are one end of flows.
+    pub fn is_of_flows(&self) -> bool {
+        !self.subjects.is_empty()
+            && self.measure.subjects.iter().any(|key| estimator::far_end_of(*key).is_some())
+    }
+
+    /// Its measure and subjects alone, in the month in which its period ends.
+    pub fn bare(&self) -> Self {
+        let last = crate::brief::dates_of(&self.when).pop();
+        Self {
+            when: last.map_or(When::Newest, |day| When::Month(publication::Period::of(day))),
+            axes: Vec::new(),
+            conditions: Vec::new(),
+            form: Form::Count,
+            against: None,
+            rival: None,
+            ..self.clone()
+        }
+    }
+
+    /// The same with a breakdown, and without a condition on its keys.
+    pub fn by(&self, axis: Axis) -> Self {
+        let mut wish = self.clone();
+        wish.conditions.retain(|condition| !axis.needs().contains(&condition.key));
+        wish.axes.push(axis);
+        wish
+    }
+
+    pub fn of(&self, measure: &'static Measure) -> Self {
+        Self { measure, ..self.clone() }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_measure_is_in_one_family() {
+        for measure in m::ALL {
+            assert_eq!(
+                FAMILIES.iter().filter(|family| family.measures.contains(measure)).count(),
+                1,
+                "{}",
+                measure.name
+            );
+        }
+    }
+}

@@ -1,0 +1,257 @@
+//! What a typed text stands for: a place, a town, a territory of several, a site, or a list that the reader saved.
+//!
+//! `LU1 + LU2; Dunstable` are two subjects. The first is a territory, whose figures are added up.
+
+use std::collections::BTreeSet;
+
+use error::Result;
+use publication::dimension::Dimension;
+use reference::{Level, OwnZone};
+
+use crate::brief::{Anchor, Label, Shelf, Subject};
+use crate::find::{self, is_agreed};
+use crate::gazetteer::plain;
+use crate::lists::SavedList;
+
+/// The most subjects of a view or a list.
+pub const SUBJECTS_MAX: usize = 200;
+
+/// The names that one reader can use.
+pub struct Names<'shelf, 'page> {
+    shelf: &'shelf Shelf<'page>,
+    pub zones: Vec<OwnZone>,
+    pub lists: Vec<SavedList>,
+}
+
+/// What a text names.
+#[derive(Default)]
+pub struct Named {
+    pub subjects: Vec<Subject>,
+    /// Its parts that name nothing which the reader may see.
+    pub unknown: Vec<String>,
+    /// Whether it has more than [`SUBJECTS_MAX`] parts, so that none was looked up.
+    pub is_too_long: bool,
+}
+
+impl<'shelf, 'page> Names<'shelf, 'page> {
+    pub fn new(shelf: &'shelf Shelf<'page>) -> Result<Self> {
+        let (visit, partner) = (shelf.visit, &shelf.source.partner);
+        let lists = SavedList::all(visit.portal.service.run().instance, &partner.name)?;
+        Ok(Self { shelf, zones: find::zones(visit, partner)?, lists })
+    }
+
+    pub fn read(&self, text: &str) -> Named {
+        let too_long = || Named { is_too_long: true, ..Named::default() };
+        let lines = text.split([';', '\n', '\r', '\t']).map(|line| {
+            line.trim_matches(|letter: char| {
+                letter.is_whitespace() || "\u{feff}\"".contains(letter)
+            })
+        });
+        let lines: Vec<&str> = lines.filter(|line| !line.is_empty()).collect();
+        if lines.len() > SUBJECTS_MAX || text.matches([',', '+']).count() > 2 * SUBJECTS_MAX {
+            return too_long();
+        }
+        let mut named = Named::default();
+        for line in lines {
+            // A name may have a comma, and pages call a district "LU1, Luton".
+            let is_one =
+                !line.contains(',') || self.list(line).is_some() || self.exactly(line).is_some();
+            let parts: Vec<&str> =
+                if is_one { vec![line] } else { line.split(',').map(str::trim).collect() };
+            for part in parts.into_iter().filter(|part| !part.is_empty()) {
+                match self.list(part) {
+                    Some(list) if list.is_territory => {
+                        named.add(part, self.territory(Some(&list.name), &list.members));
+                    }
+                    Some(list) => {
+                        list.members.iter().for_each(|member| named.add(member, self.one(member)));
+                    }
+                    None => named.add(part, self.one(part)),
+                }
+                if named.subjects.len() > SUBJECTS_MAX {
+                    return too_long();
+                }
+            }
+        }
+        named
+    }
+
+    fn list(&self, name: &str) -> Option<&SavedList> {
+        self.lists.iter().find(|list| list.is_called(name))
+    }
+
+    fn one(&self, text: &str) -> Option<Subject> {
+        if let Some(subject) = self.exactly(text) {
+            return Some(subject);
+        }
+        if text.contains('+') {
+            return self.territory(
+                None,
+                &text.split('+').map(|part| part.trim().to_owned()).collect::<Vec<_>>(),
+            );
+        }
+        // A code that the reader may not see is no search for a place whose name looks like it.
+        if self.shelf.visit.portal.gazetteer.district(&text.to_uppercase()).is_some() {
+            return None;
+        }
+        let place = find::places(self.shelf, &self.zones, text).into_iter().next();
+        place
+            .map(|(key, code)| self.place(key, &code))
+            .or_else(|| self.site(find::sites(self.shelf, text).first()?))
+    }
+
+    /// What has this code or this whole name.
+    pub fn exactly(&self, text: &str) -> Option<Subject> {
+        let (gazetteer, partner) = (&self.shelf.visit.portal.gazetteer, &self.shelf.source.partner);
+        let wanted = Some(plain(text)).filter(|wanted| !wanted.is_empty())?;
+        let seen = |key, code: &str| is_agreed(partner, key, code).then(|| self.place(key, code));
+        let district = || {
+            let (code, name) = text.split_once(',').unwrap_or((text, ""));
+            let entry =
+                gazetteer.district(code).or_else(|| gazetteer.district(&code.to_uppercase()))?;
+            (entry.is_covered && (name.is_empty() || plain(name) == plain(&entry.called)))
+                .then_some(())?;
+            seen(Dimension::PresentIn, &entry.code)
+        };
+        let zone = || {
+            self.zones
+                .iter()
+                .find(|zone| plain(&zone.name) == wanted)
+                .map(|zone| self.place(Dimension::Zone, &zone.name))
+        };
+        let authority = || {
+            let is_meant = |code: &&str| {
+                *code == text
+                    || gazetteer
+                        .name(Dimension::Lad, code)
+                        .is_some_and(|name| plain(name) == wanted)
+            };
+            seen(Dimension::PresentLad, gazetteer.authorities(text).into_iter().find(is_meant)?)
+        };
+        let town = || {
+            let (name, mut districts) = gazetteer.town(text)?;
+            districts.retain(|code| is_agreed(partner, Dimension::PresentIn, code));
+            self.territory(Some(name), &districts)
+        };
+        let sites = || {
+            self.shelf
+                .visit
+                .portal
+                .service
+                .run()
+                .policy
+                .sites
+                .sites
+                .iter()
+                .filter(|site| !site.sensitive)
+        };
+        let site = || {
+            let by_domain = sites().find(|site| site.domain.eq_ignore_ascii_case(text));
+            self.site(by_domain.or_else(|| {
+                find::sites(self.shelf, text).into_iter().find(|site| plain(&site.label) == wanted)
+            })?)
+        };
+        let category = || {
+            let category = &sites().find(|site| plain(&site.category) == wanted)?.category;
+            let whole = Anchor::new(self.shelf, Dimension::Category, category);
+            let codes = sites()
+                .filter(|site| site.category == *category)
+                .map(|site| site.domain.clone())
+                .collect();
+            Some(Subject {
+                label: whole.label.clone(),
+                anchors: vec![whole.clone(), Anchor { key: Dimension::Site, codes, ..whole }],
+            })
+        };
+        district().or_else(zone).or_else(authority).or_else(town).or_else(site).or_else(category)
+    }
+
+    /// A district, a local authority or an own zone, by the key of its people.
+    pub fn place(&self, key: Dimension, code: &str) -> Subject {
+        let (shelf, gazetteer) = (self.shelf, &self.shelf.visit.portal.gazetteer);
+        let (label, mut anchors) = (shelf.label(key, code), vec![Anchor::new(shelf, key, code)]);
+        if key == Dimension::PresentIn {
+            let authority = gazetteer.district(code).and_then(|entry| entry.within(Level::Lad));
+            anchors.push(Anchor::new(shelf, Dimension::District, code));
+            anchors.extend(authority.map(|code| Anchor {
+                is_wider: true,
+                ..Anchor::new(shelf, Dimension::PresentLad, code)
+            }));
+        } else if key == Dimension::PresentLad {
+            anchors.push(Anchor::new(shelf, Dimension::Lad, code));
+            // Without a table of its own, it is the territory of the districts that lie mostly in it.
+            let inside = gazetteer.districts().map(|(_, entry)| entry).filter(|entry| {
+                entry.is_covered
+                    && entry.within(Level::Lad) == Some(code)
+                    && is_agreed(&shelf.source.partner, Dimension::PresentIn, &entry.code)
+            });
+            let codes: Vec<String> = inside.map(|entry| entry.code.clone()).collect();
+            let label = Label {
+                key: Label::TERRITORY,
+                code: codes.join("+"),
+                typed: Some(code.to_owned()),
+                ..label.clone()
+            };
+            anchors.extend((!codes.is_empty()).then_some(Anchor {
+                key: Dimension::PresentIn,
+                codes,
+                label,
+                is_wider: false,
+            }));
+        }
+        Subject { label, anchors }
+    }
+
+    /// None for a public authority, which sees no single site.
+    pub fn site(&self, site: &reference::Site) -> Option<Subject> {
+        let anchor = Anchor::new(self.shelf, Dimension::Site, &site.domain);
+        let category = Anchor {
+            is_wider: true,
+            ..Anchor::new(self.shelf, Dimension::Category, &site.category)
+        };
+        let subject = Subject { label: anchor.label.clone(), anchors: vec![anchor, category] };
+        self.shelf.source.partner.authority.is_none().then_some(subject)
+    }
+
+    /// Several subjects as one, by each key that names them all. None if one is unknown, since the sum would lack it.
+    pub fn territory(&self, name: Option<&str>, members: &[String]) -> Option<Subject> {
+        let members: Vec<Subject> =
+            members.iter().map(|member| self.one(member)).collect::<Option<_>>()?;
+        let joined = |first: &Anchor| {
+            let mut codes = BTreeSet::new();
+            for member in &members {
+                codes.extend(
+                    member
+                        .anchors
+                        .iter()
+                        .find(|anchor| anchor.key == first.key && !anchor.is_wider)?
+                        .codes
+                        .clone(),
+                );
+            }
+            let codes: Vec<String> = codes.into_iter().collect();
+            let name = name.map(str::to_owned);
+            let mut label = Label {
+                name: name.clone(),
+                typed: name,
+                ..Label::plain(Label::TERRITORY, &codes.join("+"))
+            };
+            label.link =
+                first.key.level().map(|_| self.shelf.link("/place", ("of", label.token())));
+            Some(Anchor { key: first.key, codes, label, is_wider: false })
+        };
+        let anchors: Vec<Anchor> = members.first()?.anchors.iter().filter_map(joined).collect();
+        Some(Subject { label: anchors.first()?.label.clone(), anchors })
+    }
+}
+
+impl Named {
+    fn add(&mut self, text: &str, subject: Option<Subject>) {
+        match subject {
+            Some(subject)
+                if self.subjects.iter().any(|known| known.label.code == subject.label.code) => {}
+            Some(subject) => self.subjects.push(subject),
+            None => self.unknown.push(text.to_owned()),
+        }
+    }
+}

@@ -1,0 +1,100 @@
+//! The explorer and saved lists, on a town whose true visitors are known: 1,200 a day from 5 October, and 900 before.
+
+use std::collections::BTreeMap;
+
+use crate::served::{Browser, MARKUP, Served};
+
+type Row = BTreeMap<String, String>;
+
+fn rows(browser: &mut Browser<'_>, query: &str) -> Vec<Row> {
+    let file = browser.get(&format!("/explore?{query}&csv=view"));
+    assert_eq!(file.status, 200, "{query}");
+    csv::Reader::from_reader(&file.bytes[..]).into_deserialize().map(Result::unwrap).collect()
+}
+
+fn holds(row: &Row, name: &str, truth: f64) -> bool {
+    let [low, high] =
+        ["low", "high"].map(|end| row[&format!("{name}_{end}")].parse::<f64>().unwrap());
+    (low..=high).contains(&truth)
+}
+
+pub fn views_hold_the_truth_and_stay_within_an_agreement(served: &Served) {
+    let mut buyer = served.signed_in("all-buyer");
+    let days =
+        rows(&mut buyer, "measure=daily_visitors&of=HS1&by=weekday&period=2026-W41&against=before");
+    assert_eq!(days.len(), 7);
+    assert!(
+        days.iter().all(|day| holds(day, "range", 1_200.0) && holds(day, "change", 33.3)),
+        "{days:?}"
+    );
+    let weeks = rows(&mut buyer, "measure=visits&of=HS1&by=week&order=smallest");
+    assert_eq!(
+        weeks.iter().map(|week| &week["week"]).collect::<Vec<_>>(),
+        ["2025-10-06", "2026-09-28", "2026-10-05"]
+    );
+    assert!(
+        weeks.iter().zip([600.0, 900.0, 1_200.0]).all(|(week, a_day)| holds(
+            week,
+            "range",
+            7.0 * a_day
+        )),
+        "{weeks:?}"
+    );
+
+    // No table has hours, which the page says, and an agreement for HS9 gives nothing of HS1 in any sum.
+    assert!(
+        buyer.get("/explore?measure=visits&of=HS1&by=hour").body.contains("other choices: Hour")
+    );
+    for subjects in ["HS1", "HS1%2BHS9", "Stornoway", "S12000013", ""] {
+        let page = served
+            .signed_in("isle-buyer")
+            .get(&format!("/explore?measure=visits&by=day&of={subjects}"));
+        assert!(page.status == 200 && !page.body.contains("data-value"), "{subjects}");
+    }
+    assert_eq!(rows(&mut served.signed_in("late-buyer"), "measure=visits&of=HS1&by=week").len(), 1);
+    crate::links::the_explorer_answers_what_it_offers(&mut buyer, "HS1", 40);
+}
+
+pub fn a_list_is_its_partners_own_and_becomes_files(served: &Served) {
+    let mut buyer = served.signed_in("all-buyer");
+    let name = format!("North {MARKUP}");
+    let mut save = |name: &str, members: &str, kind| {
+        buyer.submit("/lists", &[("name", name), ("members", members), ("kind", kind)])
+    };
+    assert_eq!(save(&name, "\u{feff}hs1\r\n\r\n\"HS2\"\r\n", "list").status, 303);
+    assert_eq!(save("Lewis patch", "HS1, HS2", "territory").status, 303);
+    for (name, members, said) in [
+        ("HS1", "HS2", "has this name"),
+        ("Far", "HS1\nAtlantis9", "Atlantis9"),
+        ("Long", &"HS1\n".repeat(201), "more than 200"),
+    ] {
+        let refused = save(name, members, "list");
+        assert!(refused.status == 400 && refused.body.contains(said), "{said}");
+    }
+    let listed = buyer.get("/lists").body;
+    assert!(listed.contains("HS1, HS2") && !listed.contains(MARKUP));
+    assert!(!served.signed_in("late-buyer").get("/lists").body.contains("Lewis patch"));
+
+    let [territory]: [Row; 1] =
+        rows(&mut buyer, "measure=visits&of=lewis+patch&period=2026-W41").try_into().unwrap();
+    assert!(
+        territory["territory"] == "HS1+HS2" && holds(&territory, "range", 7.0 * 1_200.0),
+        "{territory:?}"
+    );
+    assert_eq!(
+        rows(&mut buyer, &format!("measure=visits&of={}", crate::served::encoded(&name))).len(),
+        2
+    );
+    for (field, ending, start) in
+        [("workbook", "xlsx", "PK"), ("slides", "pptx", "PK"), ("pdf", "pdf", "%PDF")]
+    {
+        let file = buyer.get(&format!("/explore?measure=visits&of=Lewis+patch&by=day&{field}=yes"));
+        let saved_as =
+            format!("attachment; filename=\"Lewis-patch-Visits-by-date-2026-10.{ending}\"");
+        assert!(
+            file.header("content-disposition") == saved_as && file.body.starts_with(start),
+            "{}",
+            file.head
+        );
+    }
+}

@@ -1,0 +1,164 @@
+//! Generated walks: every kind of link and download that a role is shown, and choices that the explorer offers.
+
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+
+use crate::served::{Browser, encoded};
+
+/// Links that differ only in these fields name other places or months of the same page.
+const VALUES: [&str; 19] = [
+    "code",
+    "lad",
+    "zone",
+    "domain",
+    "of",
+    "place",
+    "month",
+    "period",
+    "hour",
+    "category",
+    "release",
+    "sql",
+    "site1",
+    "near",
+    "page",
+    "present_in",
+    "site",
+    "day",
+    "members",
+];
+/// The pages that answer a buyer's questions, and the words of our trade that they do without.
+const OF_BUYERS: [&str; 8] =
+    ["/place", "/site", "/flows", "/explore", "/audience", "/area", "/lists", "/definitions"];
+const JARGON: [&str; 6] = ["ρ", " rows", "lower bound", "pooled", "passer", "None"];
+
+fn unescaped(text: &str) -> String {
+    text.replace("&#x2f;", "/").replace("&#x27;", "'").replace("&amp;", "&")
+}
+
+fn between<'text>(
+    text: &'text str,
+    start: &'text str,
+    end: &'text str,
+) -> impl Iterator<Item = &'text str> {
+    text.split(start).skip(1).filter_map(move |rest| rest.split(end).next())
+}
+
+/// What links have in common that run the same code on the same kind of table.
+fn kind_of(address: &str) -> String {
+    let (path, query) = address.split_once('?').unwrap_or((address, ""));
+    let fields: BTreeMap<&str, &str> =
+        query.split('&').filter_map(|field| field.split_once('=')).collect();
+    let is_file = ["csv", "workbook", "slides", "pdf"].iter().any(|name| fields.contains_key(name));
+    let is_telling = |name: &str| match path {
+        "/explore" if is_file => ["csv", "workbook", "slides", "pdf", "by"].contains(&name),
+        _ if is_file => ["csv", "workbook", "slides", "pdf", "view", "kind"].contains(&name),
+        _ => !VALUES.contains(&name),
+    };
+    let telling: Vec<_> = fields.iter().filter(|(name, _)| is_telling(name)).collect();
+    let subject = ["code", "lad", "zone", "of", "place"]
+        .map(|name| fields.get(name).is_some_and(|value| !value.is_empty()));
+    // The files of all releases are made alike.
+    let path: Vec<&str> = path.split('/').filter(|part| !part.contains("-20")).collect();
+    format!("{path:?} {telling:?} {subject:?}")
+}
+
+fn assert_plain_words(address: &str, page: &str) {
+    let main = between(page, "<main", "</main>").next().unwrap_or_default();
+    let text: String =
+        between(main, ">", "<").collect::<Vec<_>>().join(" ").replace("None of your", "");
+    for word in JARGON.iter().filter(|_| OF_BUYERS.iter().any(|path| address.starts_with(path))) {
+        assert!(!text.contains(word), "{address} says {word}");
+    }
+}
+
+/// Follows one link of each kind that is not among the `seen` ones, and each table of a release. Returns how many.
+pub fn every_link_leads_somewhere(browser: &mut Browser<'_>, seen: &mut BTreeSet<String>) -> usize {
+    let (mut waiting, mut followed) = (VecDeque::from(["/".to_owned()]), 0);
+    while let Some(address) = waiting.pop_front() {
+        let reply = browser.get(&address);
+        assert!([200, 303].contains(&reply.status), "{address}: {} {}", reply.status, reply.body);
+        followed += 1;
+        let mut links = vec![reply.header("location").to_owned()];
+        if reply.header("content-disposition").is_empty() {
+            assert_plain_words(&address, &reply.body);
+            links.extend(
+                between(&reply.body, "<a ", ">")
+                    .flat_map(|tag| between(tag, "href=\"", "\""))
+                    .map(unescaped),
+            );
+            let tables = options(&reply.body).remove("table").unwrap_or_default().offered;
+            links.extend(
+                tables
+                    .iter()
+                    .map(|table| format!("{}?table={table}", address.split('?').next().unwrap())),
+            );
+        } else {
+            assert!(!reply.bytes.is_empty(), "{address}");
+        }
+        let links = links.iter().filter_map(|link| link.split('#').next());
+        let local = links.filter(|link| link.starts_with('/') && !link.starts_with("/language/"));
+        waiting.extend(local.filter(|link| seen.insert(kind_of(link))).map(str::to_owned));
+    }
+    followed
+}
+
+#[derive(Default)]
+struct Select {
+    chosen: String,
+    /// Without those that the page sets apart as related or priced.
+    offered: Vec<String>,
+}
+
+fn options(page: &str) -> BTreeMap<String, Select> {
+    let value = |option: &str| unescaped(between(option, "value=\"", "\"").next().unwrap());
+    let select = |select: &str| {
+        let name = between(select, "name=\"", "\"").next().unwrap().to_owned();
+        let all: Vec<&str> = between(select, "<option ", ">").collect();
+        let chosen = all
+            .iter()
+            .find(|option| option.ends_with("selected"))
+            .or(all.first())
+            .map(|option| value(option));
+        let plain =
+            if name == "measure" { select } else { select.split("<optgroup").next().unwrap() };
+        (
+            name,
+            Select {
+                chosen: chosen.unwrap_or_default(),
+                offered: between(plain, "<option ", ">").map(value).collect(),
+            },
+        )
+    };
+    between(page, "<select ", "</select>").map(select).collect()
+}
+
+/// Changes one choice after another at random. The explorer keeps each measure, breakdown and form that it offered.
+pub fn the_explorer_answers_what_it_offers(
+    browser: &mut Browser<'_>,
+    subjects: &str,
+    steps: usize,
+) {
+    let mut random = fastrand::Rng::with_seed(subjects.len().try_into().unwrap());
+    let mut page = browser.get(&format!("/explore?of={}", encoded(subjects))).body;
+    for _ in 0..steps {
+        let mut selects = options(&page);
+        let shown = selects["measure"].chosen.clone();
+        let name = random.choice(selects.keys()).unwrap().clone();
+        let value = random.choice(&selects[&name].offered).unwrap().clone();
+        selects.get_mut(&name).unwrap().chosen.clone_from(&value);
+        let fields: Vec<String> = selects
+            .iter()
+            .map(|(name, select)| format!("{name}={}", encoded(&select.chosen)))
+            .collect();
+        let address =
+            format!("/explore?of={}&shown={shown}&{}", encoded(subjects), fields.join("&"));
+        let reply = browser.get(&address);
+        assert_eq!(reply.status, 200, "{address}");
+        page = reply.body;
+        assert_plain_words(&address, &page);
+        if ["measure", "by", "form"].contains(&name.as_str()) && !value.is_empty() {
+            assert_eq!(options(&page)[&name].chosen, value, "{address}");
+            assert!(page.contains("id=\"view\""), "{address}");
+        }
+    }
+}
