@@ -104,7 +104,8 @@ def main() -> None:
     print(f"each pays rho {before['rho']} alone, and {after['rho']} in the round")
     for single, joint in zip(before["marginals"], after["marginals"], strict=True):
         pairs = zip([single, *single.get("sums", [])], [joint, *joint.get("sums", [])], strict=True)
-        parts = ", ".join(f"1/{(old['sigma'] / new['sigma']) ** 2:.0f}" for old, new in pairs)
+        # A sum has no noise where none of its cells is published.
+        parts = ", ".join(f"1/{(old['sigma'] / new['sigma']) ** 2:.0f}" for old, new in pairs if old["sigma"])
         print(f"{single['name']}: variance {parts}; threshold {single['threshold']} to {joint['threshold']}")
     rows = [row for folder in members for row in csv.DictReader((folder / "data.csv").read_text().splitlines())]
     totals = [row for row in rows if row["level"] == "zone"]

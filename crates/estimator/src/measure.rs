@@ -157,6 +157,7 @@ const GROUPS_IN_A_PLACE: &[Dimension] = &[
     D::Lad,
     D::HomeDistance,
     D::Segment,
+    D::ZoneSegment,
     D::VisitFrequency,
 ];
 
@@ -332,7 +333,7 @@ measures! {
     };
 
     DAILY_TRIPS "daily_trips", Count, ORIGINS,
-    "Trips on an average day."
+    "The trips of a kind of day, divided by its measured days."
     => Counted Counted { readings: &[read("trips", AVERAGE_DAY)], parts: PARTS_OF_TRIPS, ..DAILY };
 
     TRAVELLERS "travellers", People, ORIGINS,

@@ -166,7 +166,7 @@ for (const width of [390, 1280]) {
     await olu.context().close();
     try {
       assert.equal(String(JSON.parse(instance.run(["zones", "list", "--json"])).find(it => it.name === name).sectors.length), sectors);
-      await press(page, "Search", "nav");
+      await press(page, "Overview", "nav");
       await page.locator(".zone-name", { hasText: name }).waitFor();
       await search(page, "king's road", name);
       await page.locator(".map .zone").waitFor();

@@ -68,7 +68,7 @@ async function first(user, address, options) {
 }
 
 const products = ["presence", "residents", "present_population", "present_population?table=district_daypart_home_area", "daily_presence", "catchment", "catchment?metric=catchment_share", "trips"];
-for (const address of ["/places", "/places?q=Leeds", "/place?code=LS1", "/place?code=LS1&vs=M1", "/flows", "/area", "/catalogue", ...products.map(it => `/products/${it}`)]) {
+for (const address of ["/places", "/places?q=Leeds", "/place?code=LS1", "/place?code=LS1&vs=M1", "/explore?show=map&by=present_in", "/explore?of=Leeds&by=hour", "/flows", "/area", "/catalogue", ...products.map(it => `/products/${it}`)]) {
   await step(`Great Britain, first page after a start: \`${address}\``, () => first("bea", address));
 }
 await step("Great Britain: the whole map at 400 kbit/s", () => first("bea", "/products/presence", { slow: true }));

@@ -176,6 +176,19 @@ export const questions = {
     return `${rank} of ${of} (${best} to ${worst}), truly ${real}; ${sheets} sheets of A4`;
   },
 
+  // How many came to my two districts together, and on which day?
+  async T6(demo) {
+    const page = await openPlace(demo);
+    await press(page, /Open in the explorer.*How did the week go/);
+    await page.getByLabel(/^Places or websites/).fill(`${PLACE} + LU4`);
+    await press(page, "Show");
+    await choose(page, "Sort", "largest");
+    assert.match(await page.locator("#view tbody th").first().innerText(), /Wednesday/);
+    await demo.check("explorer");
+    const days = [PLACE, "LU4"].flatMap(present_in => demo.truth("footfall", "district_day", "rows", { present_in }));
+    return `visits ${demo.holds(await demo.figure(tile(page, "in all")), sum(days.filter(day => day.labels.day >= "2026-10-05")))}`;
+  },
+
   // Which of three sites has most footfall in trading hours, on weekdays and at weekends?
   async R1(demo) {
     const sites = [PLACE, "LU1", "LU4"], page = await openPlace(demo, [...sites, "LU2", "LU5"], "analyst"), found = [];

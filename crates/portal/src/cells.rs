@@ -43,6 +43,8 @@ pub struct Cell {
     /// The digits after the point that its numbers are printed with.
     pub decimals: u8,
     pub is_percent: bool,
+    /// Whether it is shown as a sum that lacks hidden parts.
+    pub is_partial: bool,
     /// How it differs from the other side of its view's comparison; null without one.
     pub comparison: serde_json::Value,
     /// The ids of the releases that it was read from; none if they are those of its series.
@@ -189,6 +191,7 @@ pub fn cut(
             range: number(&least).filter(|_| is_wider).map(|it| (it, number(&most))),
             decimals,
             is_percent: decimals > 0,
+            is_partial: false,
             comparison: serde_json::Value::Null,
             releases: Vec::new(),
             status: status.unwrap_or_else(|| HIDDEN.to_owned()),

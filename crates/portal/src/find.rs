@@ -7,7 +7,7 @@ use reference::{Level, OwnZone, Site};
 use vault::Vault;
 
 use crate::brief::Shelf;
-use crate::gazetteer::{Found, plain};
+use crate::gazetteer::{Found, plain, words};
 use crate::visit::Visit;
 
 /// The own zones that a partner may know of. They are read anew, since officers add them while the server runs.
@@ -34,8 +34,15 @@ pub fn districts<'page>(shelf: &Shelf<'page>, text: &str) -> Vec<Found<'page>> {
 /// The zones, districts and local authorities that a text names, in this order, each by the key of its people.
 pub fn places(shelf: &Shelf<'_>, zones: &[OwnZone], text: &str) -> Vec<(Dimension, String)> {
     let wanted = plain(text);
-    let mut zones: Vec<&OwnZone> =
-        zones.iter().filter(|it| !wanted.is_empty() && plain(&it.name).contains(&wanted)).collect();
+    // `Luton town centre` finds the zone `Luton centre`.
+    let typed = words(text);
+    let is_among_typed = |zone: &OwnZone| words(&zone.name).iter().all(|word| typed.contains(word));
+    let mut zones: Vec<&OwnZone> = zones
+        .iter()
+        .filter(|it| {
+            !wanted.is_empty() && (plain(&it.name).contains(&wanted) || is_among_typed(it))
+        })
+        .collect();
     zones.sort_by_key(|it| it.name.len());
     let districts = districts(shelf, text).into_iter().map(|it| it.entry.code.as_str());
     let gazetteer = &shelf.visit.portal.gazetteer;

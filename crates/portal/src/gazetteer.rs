@@ -241,7 +241,7 @@ impl Gazetteer {
             .collect()
     }
 
-    /// The largest covered town of a name, and its districts: that of its centre, and those to which it is the nearest town.
+    /// The largest covered town of a name, and its districts: that of its centre, and those of its authority to which it is nearest.
     pub fn town(&self, text: &str) -> Option<(&'static str, Vec<String>)> {
         /// A district whose middle lies farther from any town's centre is countryside.
         const REACH_M: f64 = 5_000.0;
@@ -257,8 +257,11 @@ impl Gazetteer {
             district.code == central(town).code
                 || away(town) <= REACH_M && self.towns.iter().all(|other| away(other) >= away(town))
         };
-        let districts =
-            self.districts().filter(|(district, entry)| entry.is_covered && is_of_town(district));
+        let districts = self.districts().filter(|(district, entry)| {
+            entry.is_covered
+                && entry.within(Level::Lad) == central(town).within(Level::Lad)
+                && is_of_town(district)
+        });
         Some((town.name, districts.map(|(_, entry)| entry.code.clone()).collect()))
     }
 
@@ -329,7 +332,7 @@ pub fn coordinates(text: &str) -> Option<Point> {
     degrees(lon, 180.0).zip(degrees(lat, 90.0))
 }
 
-fn words(text: &str) -> Vec<String> {
+pub fn words(text: &str) -> Vec<String> {
     text.split([' ', '-']).map(plain).filter(|it| !it.is_empty()).collect()
 }
 

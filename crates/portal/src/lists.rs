@@ -7,7 +7,9 @@ use std::{fs, io};
 
 use error::{Code, Error, Result, io_error};
 use serde::{Deserialize, Serialize};
-use vault::instance::{Instance, write_new};
+use vault::instance::write_new;
+
+use crate::visit::Visit;
 
 const FOLDER: &str = "saved-lists";
 
@@ -20,13 +22,20 @@ pub struct SavedList {
     pub is_territory: bool,
 }
 
-fn file_of(instance: &Instance, partner: &str) -> PathBuf {
-    instance.root.join(FOLDER).join(format!("{}.json", blake3::hash(partner.as_bytes())))
+/// The operator's staff have no partner, and share one file.
+fn file_of(visit: &Visit) -> PathBuf {
+    let partner = visit.login.as_ref().and_then(|login| login.user.partner.as_ref());
+    let name = blake3::hash(partner.map_or("", access::Name::as_str).as_bytes());
+    folder_of(visit).join(format!("{name}.json"))
+}
+
+fn folder_of(visit: &Visit) -> PathBuf {
+    visit.portal.service.run().instance.root.join(FOLDER)
 }
 
 impl SavedList {
-    pub fn all(instance: &Instance, partner: &str) -> Result<Vec<Self>> {
-        let path = file_of(instance, partner);
+    pub fn all(visit: &Visit) -> Result<Vec<Self>> {
+        let path = file_of(visit);
         match fs::read(&path).and_then(|bytes| Ok(serde_json::from_slice(&bytes)?)) {
             Err(cause) if cause.kind() == io::ErrorKind::NotFound => Ok(Vec::new()),
             read => read.map_err(|cause| io_error("read", &path, &cause)),
@@ -34,8 +43,8 @@ impl SavedList {
     }
 
     /// Replaces all lists of a partner, whole or not at all.
-    pub fn store(instance: &Instance, partner: &str, lists: &[Self]) -> Result<()> {
-        let (folder, path) = (instance.root.join(FOLDER), file_of(instance, partner));
+    pub fn store(visit: &Visit, lists: &[Self]) -> Result<()> {
+        let (folder, path) = (folder_of(visit), file_of(visit));
         fs::create_dir_all(&folder).map_err(|cause| io_error("create", &folder, &cause))?;
         let draft = folder.join(format!("{}.new", vault::keys::random_name()?));
         write_new(

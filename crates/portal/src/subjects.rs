@@ -36,7 +36,7 @@ pub struct Named {
 impl<'shelf, 'page> Names<'shelf, 'page> {
     pub fn new(shelf: &'shelf Shelf<'page>) -> Result<Self> {
         let (visit, partner) = (shelf.visit, &shelf.source.partner);
-        let lists = SavedList::all(visit.portal.service.run().instance, &partner.name)?;
+        let lists = SavedList::all(visit)?;
         Ok(Self { shelf, zones: find::zones(visit, partner)?, lists })
     }
 
@@ -177,6 +177,20 @@ impl<'shelf, 'page> Names<'shelf, 'page> {
                 is_wider: true,
                 ..Anchor::new(shelf, Dimension::PresentLad, code)
             }));
+        } else if key == Dimension::Zone {
+            let sectors =
+                self.zones.iter().filter(|zone| zone.name == code).flat_map(OwnZone::members);
+            let districts: BTreeSet<u16> =
+                sectors.map(|sector| gazetteer.geography.sectors[sector].district).collect();
+            // Only a district that holds the whole zone stands in for it.
+            let around = districts
+                .first()
+                .filter(|_| districts.len() == 1)
+                .and_then(|district| gazetteer.geography.code(Level::District, (*district).into()));
+            anchors.extend(around.map(|code| Anchor {
+                is_wider: true,
+                ..Anchor::new(shelf, Dimension::PresentIn, code)
+            }));
         } else if key == Dimension::PresentLad {
             anchors.push(Anchor::new(shelf, Dimension::Lad, code));
             // Without a table of its own, it is the territory of the districts that lie mostly in it.
@@ -240,8 +254,16 @@ impl<'shelf, 'page> Names<'shelf, 'page> {
                 first.key.level().map(|_| self.shelf.link("/place", ("of", label.token())));
             Some(Anchor { key: first.key, codes, label, is_wider: false })
         };
-        let anchors: Vec<Anchor> = members.first()?.anchors.iter().filter_map(joined).collect();
-        Some(Subject { label: anchors.first()?.label.clone(), anchors })
+        let mut anchors: Vec<Anchor> = members.first()?.anchors.iter().filter_map(joined).collect();
+        let holds_all = |wider: &&Anchor| {
+            wider.is_wider
+                && members
+                    .iter()
+                    .all(|member| member.anchors.iter().any(|anchor| anchor.codes == wider.codes))
+        };
+        let label = anchors.first()?.label.clone();
+        anchors.extend(members[0].anchors.iter().find(holds_all).cloned());
+        Some(Subject { label, anchors })
     }
 }
 

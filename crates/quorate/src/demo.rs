@@ -119,7 +119,7 @@ fn publish(instance: &Instance, month: &Month) -> Result<(serde_json::Value, Vec
 fn publish_footfall(instance: &Instance, policy: &Policy, month: &Month) -> Result<()> {
     load(instance, month)?;
     let mut products = on_calendar(&*read_ledger(instance)?, policy, month.period());
-    products.retain(|it| ["residents", "footfall"].contains(it));
+    products.retain(|it| ["residents", "footfall", "zone_footfall"].contains(it));
     let outcomes =
         release::run(instance, policy, &products, (month.period(), release::How::QUIETLY))?;
     let footfall: Vec<_> = outcomes

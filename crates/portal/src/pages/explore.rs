@@ -76,6 +76,7 @@ pub async fn show(Extension(visit): Visiting, method: Method) -> Answer<Response
         brief.values["is_answered"] = counts.is_some().into();
         if counts.is_some() && !panel.rows.is_empty() {
             brief.panels.insert(0, panel);
+            brief.values["fitted"] = Value::Null;
         }
         Ok(Some(brief))
     })
@@ -133,16 +134,18 @@ fn draft(shelf: &Shelf<'_>) -> Result<Draft> {
             .panels
             .push(Panel { explorer: Vec::new(), ..table::panel(shelf, fitted, "view", display)? });
         brief.figures = table::totals(shelf, fitted)?;
-        for (coarser, id) in nearest::nearest(&tables, fitted)?.iter().zip(NEAREST) {
-            brief.panels.push(table::panel(shelf, coarser, id, Display::default())?);
-        }
-        let subjects = &fitted.subjects;
-        brief.values["fitted"] = json!({ "dropped": fitted.dropped, "unserved": subjects.unserved, "is_taken_apart": subjects.is_taken_apart });
         let is_changed = fitted
             .dropped
             .iter()
             .any(|dropped| dropped.section == "key" || dropped.code == "these_days");
-        is_lacking = is_changed && !is_measure_new
+        let unmet = (is_changed && !is_measure_new).then_some(&wish);
+        for (coarser, id) in nearest::nearest(&tables, fitted, unmet)?.iter().zip(NEAREST) {
+            brief.panels.push(table::panel(shelf, coarser, id, Display::default())?);
+        }
+        let subjects = &fitted.subjects;
+        brief.values["fitted"] = json!({ "dropped": fitted.dropped, "unserved": subjects.unserved, "is_taken_apart": subjects.is_taken_apart,
+            "is_shortened": subjects.is_shortened });
+        is_lacking = unmet.is_some()
             || subjects.is_taken_apart
             || !subjects.unserved.is_empty()
             || nearest::hidden_share(&fitted.view) > 0.0;
@@ -196,7 +199,7 @@ pub fn nearest_to(shelf: &Shelf<'_>, preset: &Panel, id: &'static str) -> Result
             .map_or("", |(_, value)| value.as_str())
     };
     let fitted = fit::estimated(&tables, Wish::read(&names, &field).0)?;
-    let nearest = nearest::nearest(&tables, &fitted)?
+    let nearest = nearest::nearest(&tables, &fitted, None)?
         .pop()
         .map(|coarser| table::panel(shelf, &coarser, id, Display::default()));
     // The page has its single numbers already.

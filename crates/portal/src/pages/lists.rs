@@ -39,7 +39,7 @@ pub async fn show(Extension(visit): Visiting, method: Method) -> Answer<Response
                 Err(text) => return Ok(page.refusing(Refusal::of(StatusCode::BAD_REQUEST, text)).into_response()),
             }
         }
-        SavedList::store(visit.portal.service.run().instance, &source.partner.name, &lists)?;
+        SavedList::store(visit, &lists)?;
         Ok(Redirect::to("/lists").into_response())
     })
     .await

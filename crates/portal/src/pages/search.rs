@@ -14,7 +14,7 @@ use serde_json::{Value, json};
 use super::{place, site};
 use crate::brief::{self, Brief, Form, Label, Panel, Question, Shelf, Subject};
 use crate::cells::PoolMembers;
-use crate::find::{districts, is_agreed, places, site_of_address, sites, zones};
+use crate::find::{self, districts, is_agreed, places, site_of_address, sites, zones};
 use crate::gazetteer::{Found, plain};
 use crate::page::Answer;
 use crate::subjects::Names;
@@ -69,12 +69,13 @@ fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
     let lists =
         names.lists.iter().filter(|list| !q.is_empty() && plain(&list.name).contains(&plain(q)));
     let values = json!({
-        "town": town, "lists": lists.map(|list| &list.name).collect::<Vec<_>>(),
-        "q": q, "count": districts.len(), "found": districts.iter().take(LISTED).collect::<Vec<_>>(),
-        "zones": labels(Dimension::Zone), "lads": labels(Dimension::PresentLad), "sites": sites.collect::<Vec<_>>(),
-        "levels": levels, "credit": reference::TOWNS_ATTRIBUTION, "areas": partner.places.as_ref().map(Places::codes),
-        "barred": barred, "categories": categories, "has_products": !shelf.source.readable.products.is_empty(),
-    });
+           "town": town, "shorter": q.split_whitespace().find(|word| *word != q && !find::districts(shelf, word).is_empty() && names.exactly(word).is_some()),
+    "lists": lists.map(|list| &list.name).collect::<Vec<_>>(),
+           "q": q, "count": districts.len(), "found": districts.iter().take(LISTED).collect::<Vec<_>>(),
+           "zones": labels(Dimension::Zone), "lads": labels(Dimension::PresentLad), "sites": sites.collect::<Vec<_>>(),
+           "levels": levels, "credit": reference::TOWNS_ATTRIBUTION, "areas": partner.places.as_ref().map(Places::codes),
+           "barred": barred, "categories": categories, "has_products": !shelf.source.readable.products.is_empty(),
+       });
     let panels = if q.is_empty() { overview(shelf, &zones)? } else { Vec::new() };
     Ok(Some(Brief { template: "places.html", values, figures: Vec::new(), panels }))
 }

@@ -108,6 +108,10 @@ pub fn an_area_becomes_a_zone_only_when_an_officer_approves(served: &Served) {
     assert!(served.run("zones list", "").contains("Harbour, for council"));
     assert!(bea.get("/places?q=harb").body.contains("zone=Harbour"));
     assert_eq!(bea.get("/place?zone=Harbour").status, 200);
+    let waiting = bea.get("/explore?of=Harbour").body;
+    for said in ["has no figures yet. The next figures, for", "It would cost about"] {
+        assert!(waiting.contains(said), "{said}: {waiting}");
+    }
     let mut tom = served.signed_in("tom");
     assert_eq!(tom.get("/place?zone=Harbour").status, 404);
     assert!(

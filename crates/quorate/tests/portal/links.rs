@@ -110,7 +110,8 @@ struct Select {
 }
 
 fn options(page: &str) -> BTreeMap<String, Select> {
-    let value = |option: &str| unescaped(between(option, "value=\"", "\"").next().unwrap());
+    let value =
+        |option: &str| unescaped(between(option, "value=\"", "\"").next().unwrap_or_default());
     let select = |select: &str| {
         let name = between(select, "name=\"", "\"").next().unwrap().to_owned();
         let all: Vec<&str> = between(select, "<option ", ">").collect();

@@ -33,24 +33,20 @@ pub fn fit<'page>(
 ) -> Result<Option<Fitted<'page>>> {
     let mut dropped = Vec::new();
     let mut note = |section, code| dropped.push(Dropped { section, code });
-    let relatives = family_of(wish.measure).measures.iter().copied();
-    let whole = [wish.measure]
-        .into_iter()
-        .chain(relatives.clone().filter(|_| may_change_measure))
-        .map(|measure| wish.of(measure));
-    let kept = if let Some(whole) = first_answered(tables, whole)? {
+    let or_related = |wish: &Wish| {
+        wish.and_related().into_iter().take(if may_change_measure { usize::MAX } else { 1 })
+    };
+    let kept = if let Some(whole) = first_answered(tables, or_related(wish))? {
         whole
     } else {
         let newest = Wish { when: When::Newest, ..wish.bare() };
         let with_breakdown =
-            wish.axes.first().filter(|_| may_change_measure).into_iter().flat_map(|axis| {
-                [wish.measure]
-                    .into_iter()
-                    .chain(relatives.clone())
-                    .map(|measure| wish.bare().of(measure).by(*axis))
-            });
-        let others =
-            relatives.clone().chain(FAMILIES.iter().flat_map(|family| family.measures).copied());
+            wish.axes.iter().take(1).flat_map(|axis| or_related(&wish.bare().by(*axis)));
+        let others = [family_of(wish.measure)]
+            .into_iter()
+            .chain(&FAMILIES)
+            .flat_map(|family| family.measures)
+            .copied();
         let others = [wish.measure]
             .into_iter()
             .chain(others)
@@ -100,7 +96,7 @@ pub fn fit<'page>(
     Ok(Some(Fitted { dropped, ..fitted }))
 }
 
-fn first_answered(
+pub fn first_answered(
     tables: &Tables<'_, '_>,
     wishes: impl Iterator<Item = Wish>,
 ) -> Result<Option<Wish>> {

@@ -4,8 +4,8 @@
 //! everybody who is there on each day of the week.
 
 use error::Result;
-use estimator::measure::{DAILY_VISITORS, PRESENT};
-use estimator::{Form, State};
+use estimator::measure::{DAILY_TRIPS, DAILY_VISITORS, PEOPLE, PRESENT, TRIPS, VISITORS};
+use estimator::{Form, Measure, State};
 use publication::dimension::{Dimension, bands, dayparts};
 
 use super::fit::{Fitted, estimated};
@@ -13,75 +13,119 @@ use super::tables::Tables;
 use super::wish::{Condition, Wish, family_of};
 use crate::brief::{Axis, View};
 
-/// How much of a view is hidden. A long list of names always lacks its smallest, which counts only if it has none.
+const STAND_INS: [&Measure; 4] = [&DAILY_VISITORS, &VISITORS, &PRESENT, &PEOPLE];
+
+/// How much of a view is hidden, or is a sum that lacks hidden parts. A long list of names always lacks its smallest, which
+/// counts only if it has none.
 pub fn hidden_share(view: &View<'_>) -> f64 {
     let float = |count: usize| u32::try_from(count).map_or(f64::MAX, f64::from);
     let measured =
         view.entries.iter().filter(|entry| entry.estimate.state != State::NotMeasured).count();
-    match view.published().count() {
+    match view.published().filter(|entry| !entry.estimate.lacks_parts).count() {
         0 => 1.0,
         _ if super::table::is_long_list(view) => 0.0,
-        published => 1.0 - float(published) / float(measured),
+        whole => 1.0 - float(whole) / float(measured),
     }
 }
 
 /// The first coarser view that hides less and, unless that hides nothing, the first that does.
+///
+/// `asked` is the wish, if no table has it and `fitted` lacks some of its choices.
 pub fn nearest<'page>(
     tables: &Tables<'_, 'page>,
     fitted: &Fitted<'_>,
+    asked: Option<&Wish>,
 ) -> Result<Vec<Fitted<'page>>> {
     let (hidden, mut found) = (hidden_share(&fitted.view), Vec::new());
-    if hidden <= 0.0 {
-        return Ok(found);
+    let mut candidates: Vec<(Wish, f64)> = asked
+        .into_iter()
+        .flat_map(|asked| coarser(tables, asked))
+        .map(|wish| (wish, 1.0))
+        .collect();
+    if hidden > 0.0 {
+        candidates.extend(
+            coarser(tables, &fitted.wish)
+                .into_iter()
+                .chain(shorter(&fitted.wish))
+                .map(|wish| (wish, hidden)),
+        );
     }
-    for wish in coarser(tables, &fitted.wish) {
-        let coarser = estimated(tables, wish)?;
-        let share = hidden_share(&coarser.view);
+    for (wish, to_beat) in candidates {
+        let coarser =
+            estimated(tables, Wish { form: Form::Count, against: None, rival: None, ..wish })?;
+        let share = if coarser.view.fields() == fitted.view.fields() {
+            1.0
+        } else {
+            hidden_share(&coarser.view)
+        };
         if share <= 0.0 {
             found.push(coarser);
             break;
         }
-        found.extend((found.is_empty() && share < hidden).then_some(coarser));
+        found.extend((found.is_empty() && share < to_beat).then_some(coarser));
     }
     Ok(found)
 }
 
-/// Other wishes, the nearest first: coarser labels, all who are there, fewer breakdowns, and the larger place.
+/// Wishes with all its breakdowns, the nearest first: with coarser labels, of related measures, and of the larger place.
 fn coarser(tables: &Tables<'_, '_>, wish: &Wish) -> Vec<Wish> {
-    let wish = Wish { form: Form::Count, against: None, rival: None, ..wish.clone() };
-    let is_of_visitors = family_of(wish.measure).measures.contains(&&DAILY_VISITORS);
-    let mut all = Vec::new();
-
-    let mut wider_labels = if is_of_visitors { wish.of(&DAILY_VISITORS) } else { wish.clone() };
-    wider_labels.axes = wish.axes.iter().map(|axis| coarser_axis(*axis)).collect();
+    let mut by_part_of_day = wish.clone();
     for condition in
-        wider_labels.conditions.iter_mut().filter(|condition| condition.key == Dimension::Hour)
+        by_part_of_day.conditions.iter_mut().filter(|condition| condition.key == Dimension::Hour)
     {
         let hour = condition.first.parse().unwrap_or_default();
         let part = bands::DAYPARTS.edges().iter().find(|(part, _)| dayparts::holds(part, hour));
         let first = part.map(|(part, _)| (*part).to_owned()).unwrap_or_default();
         *condition = Condition { key: Dimension::Daypart, first, last: String::new() };
     }
-    all.extend([wider_labels.of(wish.measure), wider_labels]);
-    all.extend(is_of_visitors.then(|| wish.of(&PRESENT)));
-    for position in (0..wish.conditions.len()).rev() {
+    let mut wishes = vec![wish.clone(), by_part_of_day.clone()];
+    for position in (0..wish.axes.len()).rev() {
+        by_part_of_day.axes[position] = coarser_axis(wish.axes[position]);
+        wishes.push(by_part_of_day.clone());
+    }
+    let anchors = wish
+        .subjects
+        .iter()
+        .filter_map(|subject| subject.anchors.iter().find(|anchor| anchor.is_wider));
+    let larger = tables
+        .names
+        .read(&anchors.map(|anchor| anchor.label.token()).collect::<Vec<_>>().join(";"))
+        .subjects;
+    let larger = (!larger.is_empty()).then(|| Wish { subjects: larger, ..wish.clone() });
+    // People stand in for people, but kilometres do not for trips.
+    let is_of_people = ["footfall", "everybody"].contains(&family_of(wish.measure).name);
+    let related = |wish: &Wish| {
+        wish.and_related()
+            .into_iter()
+            .filter(|other| is_of_people && STAND_INS.contains(&other.measure))
+    };
+    let mut all = wishes.clone();
+    all.extend(wishes.iter().flat_map(related));
+    all.extend(larger.iter().cloned().chain(larger.iter().flat_map(related)));
+    all
+}
+
+/// The same with a condition or a breakdown less, and with none.
+fn shorter(wish: &Wish) -> Vec<Wish> {
+    let mut all = Vec::new();
+    for position in (0..wish.conditions.len())
+        .filter(|position| !Axis::Key(wish.conditions[*position].key).is_of_names())
+    {
         let mut fewer = wish.clone();
         fewer.conditions.remove(position);
         all.push(fewer);
     }
+    // Tables of all days together are coarser than those of an average day.
+    all.extend(
+        (*wish.measure == DAILY_TRIPS)
+            .then(|| Wish { axes: wish.axes.clone(), ..wish.bare().of(&TRIPS) }),
+    );
     for position in (0..wish.axes.len()).rev() {
         let mut fewer = wish.clone();
         fewer.axes.remove(position);
         all.push(fewer);
     }
-    let anchors =
-        wish.subjects.iter().flat_map(|subject| &subject.anchors).filter(|anchor| anchor.is_wider);
-    let larger = tables
-        .names
-        .read(&anchors.map(|anchor| anchor.label.token()).collect::<Vec<_>>().join(";"))
-        .subjects;
     all.push(wish.bare());
-    all.extend((!larger.is_empty()).then(|| Wish { subjects: larger, ..wish.clone() }));
     all
 }
 

@@ -9,11 +9,11 @@ use publication::dimension::{self, Dimension};
 use serde::Serialize;
 use serde_json::{Value, json};
 
-use super::fit::Fitted;
+use super::fit::{Fitted, first_answered};
 use super::question::Question;
 use super::table::form_name;
 use super::tables::{Tables, direction_of};
-use super::wish::{Condition, End, FAMILIES, FORMS, Wish, family_of};
+use super::wish::{Condition, End, FAMILIES, FORMS, Wish};
 use crate::brief::{Axis, Label, Line, View, dates_of, is_end, week_from, whole_weeks};
 
 /// A key with more labels than this is typed, and not chosen from a list.
@@ -79,22 +79,29 @@ pub fn form(
             "offered": breakdowns_after(tables, &before, may_ask)?,
         }));
     }
-    let days = days_of(tables, wish.measure);
-    let months: Vec<String> =
-        tables.shelf.estimator.months(wish.measure).iter().map(ToString::to_string).collect();
+    let (mut days, mut months) =
+        (days_of(tables, wish.measure), tables.shelf.estimator.months(wish.measure));
+    // A zone has no figures of the months before it was added.
+    if wish.subjects.iter().flat_map(|subject| &subject.anchors).any(|anchor| anchor.key.is_zone())
+        && fitted.is_some()
+    {
+        months.retain(|month| {
+            tables.answers(&Wish { when: When::Month(*month), ..wish.bare() }).unwrap_or(true)
+        });
+        days.retain(|day| months.iter().any(|month| month.contains(*day)));
+    }
+    let months: Vec<String> = months.iter().map(ToString::to_string).collect();
     let weeks: Vec<When> = whole_weeks(&days)
         .into_iter()
         .map(|start| When::Days(week_from(start).collect()))
         .collect();
-    let mut has_dates = false;
-    for measure in family_of(wish.measure).measures {
-        let on_a_day = Wish {
-            when: When::Days(days.last().copied().into_iter().collect()),
-            conditions: Vec::new(),
-            ..wish.of(measure)
-        };
-        has_dates |= matches!(wish.when, When::Days(_)) || tables.answers(&on_a_day)?;
-    }
+    let on_a_day = Wish {
+        when: When::Days(days.last().copied().into_iter().collect()),
+        conditions: Vec::new(),
+        ..wish.clone()
+    };
+    let has_dates = matches!(wish.when, When::Days(_))
+        || first_answered(tables, on_a_day.and_related().into_iter())?.is_some();
     let other = if let Some(Against::When(when)) = &wish.against { when } else { &wish.when };
     let ends = |when: &When| {
         let measured: Vec<String> =
@@ -169,12 +176,9 @@ fn breakdowns_after(tables: &Tables<'_, '_>, wish: &Wish, may_ask: bool) -> Resu
     let (mut offered, has_weeks) =
         (Vec::new(), !whole_weeks(&days_of(tables, wish.measure)).is_empty());
     for axis in axes(wish).filter(|axis| *axis != Axis::Week || has_weeks) {
-        let (longer, mut found) = (wish.by(axis), None);
-        for measure in [wish.measure].iter().chain(family_of(wish.measure).measures) {
-            if found.is_none() && tables.answers(&longer.of(measure))? {
-                found = Some(measure.name);
-            }
-        }
+        let longer = wish.by(axis);
+        let found = first_answered(tables, longer.and_related().into_iter())?
+            .map(|answered| answered.measure.name);
         let is_priced = found.is_none()
             && may_ask
             && axis.key().is_some()

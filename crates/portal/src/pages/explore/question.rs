@@ -6,9 +6,9 @@ use estimator::measure::{
     AUDIENCE, COMMUTERS, LOCAL_AUDIENCE, PEOPLE, SHARED_AUDIENCE, SHARED_PEOPLE, TRAVELLERS,
     VISITORS,
 };
-use estimator::{Measure, Published, Request, When, measured_days};
+use estimator::{Measure, Request, When, measured_days};
 use jiff::civil::Date;
-use publication::dimension::Dimension;
+use publication::dimension::{Codes, Dimension};
 use publication::{Manifest, View as SqlView};
 use query::view::Meaning;
 
@@ -46,16 +46,18 @@ impl<'page> Question<'page> {
             _ => return None,
         };
         let wanted = dates_of(&wish.when);
-        let releases = measure
-            .products()
-            .into_iter()
-            .flat_map(|product| shelf.source.readable.releases(product));
+        let (releases, products) = (
+            shelf.source.readable.products.iter().flat_map(|product| &product.manifests),
+            measure.products(),
+        );
         let release = releases
             .filter(|release| {
                 release.days().is_some()
                     && wanted.iter().all(|day| day.to_string().starts_with(&release.period))
             })
-            .max_by_key(|release| &release.period)?;
+            .max_by_key(|release| {
+                (products.contains(&release.product.as_str()), &release.period)
+            })?;
         let mut days: BTreeSet<Date> = measured_days(release).into_iter().collect();
         days.retain(|day| wanted.is_empty() || wanted.contains(day));
         if days.is_empty() || wish.subjects.len() > SIDE_BY_SIDE {
@@ -192,7 +194,9 @@ impl<'page> Question<'page> {
             Some(Entry { line, estimate, index: None, releases: vec![self.release] })
         });
         let mut entries: Vec<Entry<'page>> = entries.collect();
-        // An answer has no order. Bands have that of their words, and hours that of their numbers.
+        let policy = shelf.visit.portal.service.run().policy;
+        let codes = Codes::new(&policy.geography, &policy.sites, &policy.coverage);
+        // An answer has no order. Bands have that of their lists, and hours that of their numbers.
         entries.sort_by_cached_key(|entry| {
             let labelled = self.lines[entry.line]
                 .axes
@@ -200,7 +204,10 @@ impl<'page> Question<'page> {
                 .filter_map(|axis| axis.key())
                 .zip(&entry.estimate.labels);
             let rank = |(key, label): (Dimension, &String)| {
-                label.parse().ok().or_else(|| key.words().iter().position(|word| word == label))
+                label
+                    .parse()
+                    .ok()
+                    .or_else(|| codes.list(key).labels().iter().position(|word| word == label))
             };
             labelled.map(rank).collect::<Vec<Option<usize>>>()
         });

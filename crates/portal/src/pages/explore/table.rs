@@ -144,6 +144,7 @@ pub fn panel<'page>(
         if is_of_names { "largest" } else { "listed" },
     );
     sort(&mut panel, order);
+    mark_partial_sums(&mut panel);
     add_findings(&mut panel);
 
     let pools = match &fitted.wish.subjects[..] {
@@ -169,6 +170,7 @@ pub fn panel<'page>(
     let show = crate::pages::shown::chosen(&shows, display.show, "");
     panel.form = match show {
         _ if panel.by.is_empty() => Form::Figure,
+        _ if view.published().next().is_none() => Form::Table,
         "map" => Form::Map,
         "table" => Form::Table,
         _ if !is_over_time => Form::Bars,
@@ -195,6 +197,15 @@ pub fn panel<'page>(
         "is_at_middles": panel.axes.contains(&"daypart") && view.releases.iter().any(|release| crate::pages::shown::is_instant(&release.product)),
     });
     Ok(panel)
+}
+
+/// A reader's own sum may lack most of its parts, so it leads with its lower end.
+fn mark_partial_sums(panel: &mut Panel) {
+    for series in &mut panel.series {
+        for (cell, estimate) in series.cells.iter_mut().zip(&series.estimates) {
+            cell.is_partial = estimate.lacks_parts;
+        }
+    }
 }
 
 /// By the first series that has a number in the row; rows without any come last.
@@ -226,7 +237,10 @@ fn add_findings(panel: &mut Panel) {
     for series in panel.series.iter_mut().take(3).filter(|_| rows.len() > 1) {
         let estimates: Vec<Estimate> =
             rows.iter().map(|row| series.estimates[*row].clone()).collect();
-        let Some(peak) = finding::peak(&estimates) else { continue };
+        let Some(peak) = finding::peak(&estimates).filter(|peak| !estimates[peak.top].lacks_parts)
+        else {
+            continue;
+        };
         // A crowd next door can make one date the highest, which this test does not allow for.
         let is_clear = peak.contenders.len() == 1 && !["day", "weekday"].contains(&panel.by);
         series.peak = json!({
@@ -270,6 +284,18 @@ pub fn totals(shelf: &Shelf<'_>, fitted: &Fitted<'_>) -> Result<Vec<Panel>> {
     {
         let crossing = |(position, line): (usize, &Line)| {
             let inside = &line.request.filters.first()?.labels;
+            // A flow within the place that has no figure of its own may lie in a pool, from which it cannot be taken out.
+            let of_line = view
+                .published()
+                .filter(|entry| entry.line == position)
+                .map(|entry| &entry.estimate);
+            let within = of_line
+                .clone()
+                .filter(|flow| inside.contains(&flow.labels[0]) && !flow.lacks_parts);
+            if within.count() < inside.len() && of_line.clone().any(|flow| is_pool(&flow.labels[0]))
+            {
+                return None;
+            }
             let flows = view.published().filter(|entry| {
                 entry.line == position && !inside.contains(&entry.estimate.labels[0])
             });
@@ -294,5 +320,6 @@ pub fn totals(shelf: &Shelf<'_>, fitted: &Fitted<'_>) -> Result<Vec<Panel>> {
         ));
     }
     panels.retain(|panel| !panel.rows.is_empty());
+    panels.iter_mut().for_each(mark_partial_sums);
     Ok(panels)
 }

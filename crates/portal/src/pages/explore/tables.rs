@@ -18,6 +18,9 @@ use crate::subjects::{Names, SUBJECTS_MAX};
 /// More subjects than this are rows, and not series.
 pub const SIDE_BY_SIDE: usize = 5;
 
+/// The most requests of one view: enough for a full list of territories on each day of the week.
+const REQUESTS_MAX: usize = 7 * SUBJECTS_MAX;
+
 pub struct Tables<'shelf, 'page> {
     pub shelf: &'shelf Shelf<'page>,
     pub names: &'shelf Names<'shelf, 'page>,
@@ -43,6 +46,8 @@ pub struct Lines {
     pub unserved: Vec<Label>,
     /// Whether a territory is shown as its members, since their people cannot be added up.
     pub is_taken_apart: bool,
+    /// Whether the last subjects are left out, since they would take too many requests.
+    pub is_shortened: bool,
 }
 
 impl<'shelf, 'page> Tables<'shelf, 'page> {
@@ -116,6 +121,14 @@ impl<'shelf, 'page> Tables<'shelf, 'page> {
         }
         found.number_subjects();
         found.join_long_list(&wish, &subjects);
+        let slices = lead
+            .line
+            .axes
+            .iter()
+            .map(|axis| axis.slices(self.shelf, &lead.line.request).len().max(1));
+        let most = REQUESTS_MAX / slices.product::<usize>();
+        found.is_shortened = found.served.len() > most;
+        found.served.truncate(most);
         Ok(found)
     }
 

@@ -189,6 +189,23 @@ impl Wish {
         wish
     }
 
+    /// The same of its own measure, and then of each that may stand in for it. Everybody stands in for visitors.
+    pub fn and_related(&self) -> Vec<Self> {
+        let family = family_of(self.measure).measures;
+        let everybody =
+            [&m::PRESENT, &m::PEOPLE].into_iter().filter(|_| family.contains(&&m::VISITS));
+        let mut related: Vec<_> = family
+            .iter()
+            .copied()
+            .chain(everybody)
+            .filter(|other| *other != self.measure)
+            .collect();
+        // Whoever asks who lives, works or visits wants the residents too.
+        let is_by_segment = self.axes.contains(&Axis::Key(Dimension::Segment));
+        related.sort_by_key(|measure| is_by_segment && **measure != m::PEOPLE);
+        [self.measure].into_iter().chain(related).map(|measure| self.of(measure)).collect()
+    }
+
     pub fn of(&self, measure: &'static Measure) -> Self {
         Self { measure, ..self.clone() }
     }

@@ -37,8 +37,8 @@ pub struct Proposal {
 }
 
 impl Centres {
-    /// Adds that of the largest town.
-    pub const LARGEST: Self = Self { towns: 1, metres: RADIUS_M, add: true };
+    /// Adds those of the three largest towns.
+    pub const LARGEST: Self = Self { towns: 3, metres: RADIUS_M, add: true };
 
     pub fn run(&self, instance: &Instance, output: &Output) -> Result<()> {
         let (proposal, levels) = (self.propose(instance)?, Vault::open(instance)?.levels()?);
