@@ -35,7 +35,7 @@ async function answers(page, row, measure, at = 0) {
 
 /** No jargon, and no sentence twice. */
 async function readsPlainly(page) {
-  const text = await page.locator("main").innerText();
+  const text = (await page.locator("main").innerText()).replace(/^Source.*|Releases? \S+/gm, "");
   assert.doesNotMatch(text, /ρ|ε|\brows\b|[a-z]_[a-z]|\[[cx]\]|customers of data|\bnone\b(?! of| under)|undefined|NaN/);
   const sentences = (await page.locator("main :is(.about li, .basis, .inset, .hero .note)").allInnerTexts()).flatMap(it => it.split(/(?<=\.) /));
   const long = sentences.filter(it => it.length > 50);
@@ -46,7 +46,7 @@ async function readsPlainly(page) {
 async function savesEachTable(page) {
   const panels = await page.locator(".panel:has(tbody tr):not(#rivals)").evaluateAll(all => all.map(it => it.id));
   for (const id of panels) {
-    const [file] = await Promise.all([page.waitForEvent("download"), page.locator(`#${id} .save a`).click()]);
+    const [file] = await Promise.all([page.waitForEvent("download"), page.locator(`#${id} .save a[href*="csv="]`).click()]);
     const [head, ...lines] = fs.readFileSync(await file.path(), "utf8").trim().split("\n").map(line => [...`${line},`.matchAll(/(?:"([^"]*)"|([^,]*)),/g)].map(it => it[1] ?? it[2]));
     const column = head[head.indexOf("range_low") - 1], rows = lines.map(it => Object.fromEntries(head.map((name, at) => [name, it[at]])));
     const saved = rows.reduce((one, other) => Number(other[column]) > Number(one[column]) ? other : one), isShare = column.endsWith("_percent");

@@ -100,6 +100,17 @@ impl<'shelf, 'page> Names<'shelf, 'page> {
             .or_else(|| self.site(find::sites(self.shelf, text).first()?))
     }
 
+    /// What a typed place or website stands for among the labels of a key.
+    pub fn codes_of(&self, key: Dimension, text: &str) -> Option<Vec<String>> {
+        let subject = self.read(text).subjects.into_iter().next()?;
+        let is_of_key = |anchor: &Anchor| {
+            !anchor.is_wider
+                && (anchor.key.stored() == key.stored()
+                    || key.level().is_some() && anchor.key.level() == key.level())
+        };
+        subject.anchors.into_iter().find(is_of_key).map(|anchor| anchor.codes)
+    }
+
     /// What has this code or this whole name.
     pub fn exactly(&self, text: &str) -> Option<Subject> {
         let (gazetteer, partner) = (&self.shelf.visit.portal.gazetteer, &self.shelf.source.partner);

@@ -113,7 +113,7 @@ fn options(page: &str) -> BTreeMap<String, Select> {
     let value =
         |option: &str| unescaped(between(option, "value=\"", "\"").next().unwrap_or_default());
     let select = |select: &str| {
-        let name = between(select, "name=\"", "\"").next().unwrap().to_owned();
+        let name = between(select, "name=\"", "\"").next()?.to_owned();
         let all: Vec<&str> = between(select, "<option ", ">").collect();
         let chosen = all
             .iter()
@@ -122,15 +122,16 @@ fn options(page: &str) -> BTreeMap<String, Select> {
             .map(|option| value(option));
         let plain =
             if name == "measure" { select } else { select.split("<optgroup").next().unwrap() };
-        (
+        Some((
             name,
             Select {
                 chosen: chosen.unwrap_or_default(),
                 offered: between(plain, "<option ", ">").map(value).collect(),
             },
-        )
+        ))
     };
-    between(page, "<select ", "</select>").map(select).collect()
+    // A choice without a name is for a script, and no form sends it.
+    between(page, "<select ", "</select>").filter_map(select).collect()
 }
 
 /// Changes one choice after another at random. The explorer keeps each measure, breakdown and form that it offered.

@@ -18,6 +18,7 @@ use super::wish::{End, Wish, family_of};
 use crate::brief::{Axis, Entry, Label, Line, Shelf, Subject, View, dates_of};
 use crate::pages::audience::question::{Counts, Statement, one_of};
 use crate::pages::shown;
+use crate::subjects::Names;
 
 pub struct Question<'page> {
     /// With the measure and the breakdowns of the question.
@@ -82,7 +83,7 @@ impl<'page> Question<'page> {
             wish.subjects.iter().map(Some).chain(wish.subjects.is_empty().then_some(None));
         for (position, subject) in subjects.enumerate() {
             for end in if wish.is_of_flows() { wish.ends } else { &[End::From] } {
-                question.add(position, subject, *end, &days)?;
+                question.add(shelf, position, subject, *end, &days)?;
             }
         }
         Some(question)
@@ -90,6 +91,7 @@ impl<'page> Question<'page> {
 
     fn add(
         &mut self,
+        shelf: &Shelf<'_>,
         position: usize,
         subject: Option<&Subject>,
         end: End,
@@ -149,6 +151,13 @@ impl<'page> Question<'page> {
         }
         for condition in &wish.conditions {
             let key = in_view(condition.key).filter(|_| condition.last.is_empty())?;
+            if key.level().is_some() || key == Dimension::Site {
+                let codes = Names::new(shelf).ok()?.codes_of(key, &condition.first)?;
+                let labels: Vec<&str> = codes.iter().map(String::as_str).collect();
+                conditions.push(one_of(&column(key)?, &labels));
+                line.at.push((key, codes.join("+")));
+                continue;
+            }
             let label = if key == Dimension::Gender {
                 condition.first.trim_end_matches('+')
             } else {

@@ -319,14 +319,8 @@ impl<'shelf, 'page> Tables<'shelf, 'page> {
             };
             return Ok(Some((span.cloned().collect(), shown)));
         }
-        let subject = self.names.read(&condition.first).subjects.into_iter().next();
-        let is_of_key = |anchor: &Anchor| {
-            !anchor.is_wider
-                && (anchor.key.stored() == key.stored()
-                    || key.level().is_some() && anchor.key.level() == key.level())
-        };
-        let anchor = subject.into_iter().flat_map(|subject| subject.anchors).find(is_of_key);
-        Ok(anchor.map(|anchor| (anchor.codes.clone(), anchor.codes.join("+"))))
+        let codes = self.names.codes_of(key, &condition.first);
+        Ok(codes.map(|codes| (codes.clone(), codes.join("+"))))
     }
 }
 
