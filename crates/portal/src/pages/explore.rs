@@ -56,7 +56,7 @@ pub async fn show(Extension(visit): Visiting, method: Method) -> Answer<Response
         let Some(question) = Question::of(shelf, &wish) else { return Ok(Some(brief)) };
         let mut panel = table::panel(
             shelf,
-            &question.answered(shelf, counts.as_ref()),
+            &question.answered(shelf, counts.as_ref())?,
             "question",
             Display::default(),
         )?;
@@ -76,7 +76,9 @@ pub async fn show(Extension(visit): Visiting, method: Method) -> Answer<Response
         brief.values["is_answered"] = counts.is_some().into();
         if counts.is_some() && !panel.rows.is_empty() {
             brief.panels.insert(0, panel);
-            brief.values["fitted"] = Value::Null;
+            let comparison = (wish.against.is_some() || wish.rival.is_some())
+                .then_some([fit::Dropped { section: "explore", code: "this_comparison" }]);
+            brief.values["fitted"] = json!({ "dropped": comparison });
         }
         Ok(Some(brief))
     })
@@ -95,9 +97,18 @@ fn draft(shelf: &Shelf<'_>) -> Result<Draft> {
     // The form says which measure it showed. One that was just chosen stays, and loses what does not fit it.
     let is_measure_new = !["", visit.field("measure")].contains(&visit.field("shown"));
     let has_no_subject = wish.subjects.is_empty() && !visit.field("of").trim().is_empty();
+    let each_place = brief::Axis::Key(publication::dimension::Dimension::PresentIn);
     if choices(visit).next().is_none() {
-        let by_place = wish.by(brief::Axis::Key(publication::dimension::Dimension::PresentIn));
+        let by_place = wish.by(each_place);
         wish = if tables.answers(&by_place)? { by_place } else { wish };
+    } else if wish.axes == [each_place]
+        && wish
+            .subjects
+            .iter()
+            .any(|subject| subject.anchors.first().is_some_and(|anchor| anchor.key.is_zone()))
+    {
+        // The first view's breakdown stays in the form when an area is typed, which has no places in it.
+        wish.axes.clear();
     }
     let mut fitted = if has_no_subject { None } else { fit::fit(&tables, &wish, !is_measure_new)? };
     if let Some(fitted) = &mut fitted {

@@ -27,6 +27,8 @@ pub fn views_hold_the_truth_and_stay_within_an_agreement(served: &Served) {
         days.iter().all(|day| holds(day, "range", 1_200.0) && holds(day, "change", 33.3)),
         "{days:?}"
     );
+    let level = buyer.get("/explore?measure=visits&of=HS1&by=day&period=2026-W41").body;
+    assert!(level.contains("None is clearly the highest") && !level.contains("Highest:"));
     let weeks = rows(&mut buyer, "measure=visits&of=HS1&by=week&order=smallest");
     assert_eq!(
         weeks.iter().map(|week| &week["week"]).collect::<Vec<_>>(),

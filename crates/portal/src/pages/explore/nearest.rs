@@ -51,8 +51,7 @@ pub fn nearest<'page>(
         );
     }
     for (wish, to_beat) in candidates {
-        let coarser =
-            estimated(tables, Wish { form: Form::Count, against: None, rival: None, ..wish })?;
+        let coarser = estimated(tables, Wish { form: Form::Count, rival: None, ..wish })?;
         let share = if coarser.view.fields() == fitted.view.fields() {
             1.0
         } else {

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use error::Result;
 use estimator::measure::{
     AUDIENCE, COMMUTERS, LOCAL_AUDIENCE, PEOPLE, SHARED_AUDIENCE, SHARED_PEOPLE, TRAVELLERS,
     VISITORS,
@@ -194,11 +195,14 @@ impl<'page> Question<'page> {
     }
 
     /// Its view, with the numbers of its answer if there is one.
-    pub fn answered(self, shelf: &Shelf<'_>, counts: Option<&Counts>) -> Fitted<'page> {
+    pub fn answered(self, shelf: &Shelf<'_>, counts: Option<&Counts>) -> Result<Fitted<'page>> {
+        let outages: Vec<Option<f64>> =
+            self.lines.iter().map(|line| self.outage_of(shelf, line)).collect::<Result<_>>()?;
         let estimates = counts.into_iter().flat_map(|counts| counts.people(shelf.visit));
         let entries = estimates.filter_map(|(code, mut estimate)| {
             let mut parts = code.split('|');
-            let line = parts.next()?.parse().ok()?;
+            let line: usize = parts.next()?.parse().ok()?;
+            estimate.outage = *outages.get(line)?;
             estimate.labels = parts.map(str::to_owned).collect();
             Some(Entry { line, estimate, index: None, releases: vec![self.release] })
         });
@@ -221,7 +225,26 @@ impl<'page> Question<'page> {
             labelled.map(rank).collect::<Vec<Option<usize>>>()
         });
         let view = View { lines: self.lines, entries, ..View::default() };
-        Fitted { wish: self.wish, view, subjects: Lines::default(), dropped: Vec::new() }
+        Ok(Fitted { wish: self.wish, view, subjects: Lines::default(), dropped: Vec::new() })
+    }
+
+    /// The share of the month in which the masts of a line's place were out, as its releases say of hidden figures too.
+    fn outage_of(&self, shelf: &Shelf<'_>, line: &Line) -> Result<Option<f64>> {
+        let subject = self.wish.subjects.get(line.series.subject);
+        let anchor = subject.and_then(|subject| subject.anchors.first());
+        let mut outage = None;
+        for measure in [&VISITORS, &PEOPLE] {
+            let Some(place) = anchor.and_then(|anchor| filter_of(measure, anchor, End::From))
+            else {
+                continue;
+            };
+            let mut request =
+                Request::new(measure).during(When::Month(self.release.period.parse()?));
+            request.filters.push(place);
+            let released = View::of(shelf, [Line::new(request, [])])?;
+            outage = outage.or(released.entries.iter().find_map(|entry| entry.estimate.outage));
+        }
+        Ok(outage)
     }
 }
 
