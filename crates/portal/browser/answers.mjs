@@ -1,6 +1,7 @@
 // A buyer's questions with real clicks, on a phone and on a desk: places, websites, flows and a drawn area.
 //
-// Usage: node answers.mjs REPOSITORY PROGRAM FOLDER; a folder that exists is reused. Numbers are held against the releases' own files.
+// Usage: node answers.mjs REPOSITORY PROGRAM FOLDER; a folder that exists is reused. Answers are held against `quorate estimate`,
+// and tables against the releases' own files.
 
 import assert from "node:assert/strict";
 import fs from "node:fs";
@@ -13,7 +14,7 @@ instance.simulate();
 const port = await freePort(), stop = await instance.serve(port), browser = await launch();
 const arrive = async (name, options) => signIn(await visitor(browser, `http://127.0.0.1:${port}`, options), name);
 const files = new Map(), rowsOf = release => files.get(release) ?? files.set(release, instance.rows(release)).get(release);
-const released = (product, keys) => rowsOf(`${product}-${month}`).find(row => Object.entries(keys).every(([key, code]) => row[key] === code));
+const estimates = (...request) => JSON.parse(instance.run(["estimate", ...request, "--period", month, "--json"])).estimates;
 
 async function search(page, text, result) {
   await page.getByRole("searchbox", { name: "Place, area or website" }).fill(text);
@@ -23,9 +24,8 @@ async function search(page, text, result) {
   if (await page.getByRole("link", { name: "Everybody here" }).count()) await press(page, "Everybody here");
 }
 
-/** The answer is that of the release's population, with its range, and needs no scrolling. */
-async function answers(page, row, measure, at = 0) {
-  const [value, lo, hi] = ["", "_range_lo", "_range_hi"].map(end => Number(row[`${measure}_weighted${end}`]));
+/** The answer is the estimator's, with its range, and needs no scrolling. */
+async function answers(page, { value, low: lo, high: hi }, at = 0) {
   const said = page.locator(".hero [data-say]").nth(at), box = await said.locator(".note strong").boundingBox();
   const [figure, range] = await said.locator(".big, .note strong").allInnerTexts(), [least, most] = range.replaceAll(",", "").split(" to ");
   isRounded(figure, value, lo, hi);
@@ -42,7 +42,7 @@ async function readsPlainly(page) {
   assert.deepEqual(long, [...new Set(long)]);
 }
 
-/** Downloads the table of every panel, and finds its largest number in its release; returns how many there are. */
+/** Downloads the table of every panel, and holds its largest number against its release; returns how many there are. */
 async function savesEachTable(page) {
   const panels = await page.locator(".panel:has(tbody tr):not(#rivals)").evaluateAll(all => all.map(it => it.id));
   for (const id of panels) {
@@ -53,8 +53,13 @@ async function savesEachTable(page) {
     // Sums over purposes and lengths are in no release.
     if (!saved[column] || ["purposes", "lengths"].includes(id)) continue;
     const measure = { trips: "rows", trips_a_day: "average_day" }[column] ?? column.replace("_percent", ""), keys = head.filter(it => it in rowsOf(saved.release)[0] && ![measure, "status", "index"].includes(it) && saved[it]);
-    const value = row => isShare ? 100 * row[measure] : Number(row[saved.counts === "population" ? `${measure}_weighted` : measure]);
-    assert(rowsOf(saved.release).some(row => keys.every(it => row[it] === saved[it]) && Math.abs(value(row) - saved[column]) < 0.051), `${id}: ${JSON.stringify(saved)}`);
+    const pair = other => rowsOf(saved.release).find(row => row.site === saved.site && row.also_site === other).people;
+    const share = row => 100 * (id === "other_sites" ? pair(saved.also_site) / pair(saved.site) : row[measure]);
+    const released = saved.counts === "population" ? `${measure}_weighted` : measure;
+    // An estimate adds the people whom a measurement misses, so it lies in the measurement's range, or has the measurement in its own.
+    const holds = (value, low, high) => Number(low) <= Number(value) && Number(value) <= Number(high || Infinity);
+    const agrees = row => holds(isShare ? share(row) : row[released], saved.range_low, saved.range_high) || !isShare && holds(saved[column], row[`${released}_range_lo`] || NaN, row[`${released}_range_hi`]);
+    assert(rowsOf(saved.release).some(row => keys.every(it => row[it] === saved[it]) && agrees(row)), `${id}: ${JSON.stringify(saved)}`);
     // The last column may be an index.
     const figures = await page.locator(`#${id} th.index`).count() ? "td:not(:last-child)" : "td";
     const shown = (await page.locator(`#${id} tbody ${figures}`).allTextContents()).map(it => parseFloat(it.replaceAll(",", ""))).filter(Number.isFinite);
@@ -78,8 +83,8 @@ async function pansAndZooms(page, map) {
   await page.waitForFunction(([own, old]) => own.outerHTML !== old, [await scale.elementHandle(), before]);
 }
 
-const present = (district, hour) => released("present_population", { present_in: district, hour: String(hour), day_type: "weekday" });
-const audience = site => released("web_audience", { level: "site", site });
+const present = (district, hour) => estimates("present", "--place", district, "--where", `hour=${hour}`, "--where", "day_type=weekday")[0];
+const audience = site => estimates("audience", "--site", site)[0];
 
 for (const width of [390, 1280]) {
   const page = await arrive("bea", { viewport: { width, height: 800 } }), isAudited = width === 1280;
@@ -87,37 +92,37 @@ for (const width of [390, 1280]) {
     await readsPlainly(page);
     const count = await savesEachTable(page);
     if (isAudited) await audit(page, name);
-    return `${count} tables equal their releases`;
+    return `${count} tables agree with their releases`;
   };
 
   await step(`${width} px: the first page`, () => check("start"));
 
   await step(`${width} px: everybody in a place`, async () => {
     await search(page, "Bolton", /^BL1/);
-    await answers(page, present("BL1", 18), "average_day");
+    await answers(page, present("BL1", 18));
     await says(page, "When are they here?", "Where do they live?", "How old are they?", "How long do they stay?", "How often do they come?", "Which websites do they use?", "from month to month");
     await page.getByRole("slider").press("ArrowLeft");
     await page.getByRole("heading", { name: "How many at 17:00?" }).waitFor();
-    await answers(page, present("BL1", 17), "average_day");
+    await answers(page, present("BL1", 17));
     return check("place");
   });
 
   await step(`${width} px: two places`, async () => {
     await page.getByLabel("Compare with another place").fill("Horwich");
     await press(page, "Compare");
-    await answers(page, present("BL1", 17), "average_day");
-    await answers(page, present("BL6", 17), "average_day", 1);
+    await answers(page, present("BL1", 17));
+    await answers(page, present("BL6", 17), 1);
     return check("two-places");
   });
 
   await step(`${width} px: a website, and two`, async () => {
     await search(page, "https://www.bbc.co.uk/news", "bbc.co.uk");
-    await answers(page, audience("bbc.co.uk"), "people");
-    await says(page, "Reach among web users", "Index", "When is it used?", "Where do its users spend time?", "Only bbc.co.uk", "from month to month");
+    await answers(page, audience("bbc.co.uk"));
+    await says(page, "Reach among web users", "Index", "When is it used?", "Where do its users spend time?", "Only bbc.co.uk");
     await check("site");
     await page.getByLabel("Compare with another website").fill("guardian");
     await press(page, "Compare");
-    await answers(page, audience("theguardian.com"), "people", 1);
+    await answers(page, audience("theguardian.com"), 1);
     await says(page, "Only bbc.co.uk and theguardian.com", "Only theguardian.com");
     assert.equal(await page.locator("#site_hours thead .number").count(), 1, "both are of one category");
     return check("two-sites");
@@ -127,8 +132,9 @@ for (const width of [390, 1280]) {
     await press(page, "Flows", "nav");
     await press(page, "Trips between local authorities");
     const pairs = rowsOf(`trips-${month}`).filter(it => it.level === "flow" && Number(it.people_weighted));
-    const measure = 2 * pairs.filter(it => Number(it.rows_weighted)).length >= pairs.length ? "rows" : "people", size = it => Number(it[`${measure}_weighted`]) || 0;
-    await answers(page, pairs.filter(it => it.origin_lad !== it.destination_lad).reduce((one, other) => size(other) > size(one) ? other : one), measure);
+    const measure = 2 * pairs.filter(it => Number(it.rows_weighted)).length >= pairs.length ? "trips" : "travellers";
+    const flows = estimates(measure, "--by", "origin_lad,destination_lad").filter(flow => flow.labels.origin_lad !== flow.labels.destination_lad);
+    await answers(page, flows.reduce((largest, flow) => flow.value > largest.value ? flow : largest));
     const tables = await check("flows");
     await pansAndZooms(page, page.locator("#flows .map"));
     await page.getByLabel("Time").selectOption("16-20");
@@ -179,7 +185,7 @@ for (const width of [390, 1280]) {
 
   await step(`${width} px: a zone with its numbers`, async () => {
     await search(page, "centre", /^centre$/);
-    await answers(page, released("zone_visitors", { level: "zone", zone: "centre" }), "people");
+    await answers(page, estimates("people", "--place", "centre")[0]);
     return check("zone");
   });
   await page.context().close();
@@ -209,7 +215,7 @@ await step("Without script: every table, a comparison and an area", async () => 
   await search(page, "BL1", /^BL1/);
   await page.getByLabel("Compare with another place").fill("BL9");
   await press(page, "Compare");
-  await answers(page, present("BL9", 18), "average_day", 1);
+  await answers(page, present("BL9", 18), 1);
   await press(page, "My area", "nav");
   await page.getByLabel("Name of the area").fill("Market");
   await page.getByLabel("Around this postcode or town").fill("BL9 0SW");

@@ -249,7 +249,10 @@ impl Panel {
             let is_other_end =
                 self.axes.contains(&"other_end") && Dimension::named(it.key).is_some_and(is_end);
             let key = if is_other_end { "other_end" } else { it.key };
-            line.push((key.to_owned(), it.code.clone()));
+            // A site's other sites are sites too, and need a column of their own.
+            let is_second = line.iter().any(|(name, code)| name == key && *code != it.code);
+            let key = if is_second { format!("also_{key}") } else { key.to_owned() };
+            line.push((key.clone(), it.code.clone()));
             line.extend(it.name.clone().map(|name| (format!("{key}_name"), name)));
         }
         let decimals = usize::from(cell.decimals);
