@@ -106,8 +106,9 @@ impl<'page> View<'page> {
             placed.insert([series, row], entry);
         }
 
-        // A table of pairs has no rows for hidden cells. Anything else is absent because it was not measured.
-        let lacking = if first.axes.iter().any(|axis| axis.is_of_names()) {
+        // Neither a table of pairs nor a question, which has no table, has rows for hidden cells.
+        // Anything else is absent because it was not measured.
+        let lacking = if self.table.is_empty() || first.axes.iter().any(|axis| axis.is_of_names()) {
             State::Withheld
         } else {
             State::NotMeasured

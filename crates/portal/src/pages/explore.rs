@@ -101,14 +101,11 @@ fn draft(shelf: &Shelf<'_>) -> Result<Draft> {
     if choices(visit).next().is_none() {
         let by_place = wish.by(each_place);
         wish = if tables.answers(&by_place)? { by_place } else { wish };
-    } else if wish.axes == [each_place]
-        && wish
-            .subjects
-            .iter()
-            .any(|subject| subject.anchors.first().is_some_and(|anchor| anchor.key.is_zone()))
-    {
-        // The first view's breakdown stays in the form when an area is typed, which has no places in it.
-        wish.axes.clear();
+    } else if visit.field("of_all") == "yes" && wish.axes == [each_place] {
+        // The first view lists all places. Nobody chose that breakdown, so it goes once it no longer fits.
+        if !wish.subjects.is_empty() || !tables.answers(&wish)? {
+            wish.axes.clear();
+        }
     }
     let mut fitted = if has_no_subject { None } else { fit::fit(&tables, &wish, !is_measure_new)? };
     if let Some(fitted) = &mut fitted {
@@ -133,6 +130,7 @@ fn draft(shelf: &Shelf<'_>) -> Result<Draft> {
         "form": { "path": "/explore", "fields": choices(visit).collect::<Vec<_>>() },
         "subjects": wish.subjects.iter().map(|subject| &subject.label).collect::<Vec<_>>(),
         "list": names.lists.iter().find(|list| !list.is_territory && list.is_called(visit.field("of").trim())).map(|list| &list.name),
+        "is_of_all": wish.subjects.is_empty() && wish.axes == [each_place],
         "unknown": found.unknown, "is_too_long": found.is_too_long,
         "suggested": saved.chain(names.zones.iter().map(|zone| &zone.name)).take(200).collect::<Vec<_>>(),
     });

@@ -28,7 +28,15 @@ pub fn views_hold_the_truth_and_stay_within_an_agreement(served: &Served) {
         "{days:?}"
     );
     let level = buyer.get("/explore?measure=visits&of=HS1&by=day&period=2026-W41").body;
-    assert!(level.contains("None is clearly the highest") && !level.contains("Highest:"));
+    assert!(level.contains("No clear leader") && !level.contains("Highest:"));
+    let typed_first =
+        buyer.get("/explore?measure=visits&by=present_in&of_all=yes&of=HS1%2BHS2").body;
+    assert!(buyer.get("/explore").body.contains("name=\"of_all\""));
+    assert!(
+        !typed_first.contains("value=\"present_in\" selected")
+            && !typed_first.contains("other choices")
+    );
+    assert_eq!(rows(&mut buyer, "measure=visits&of=HS1%2BHS2%3BHS3%2BHS4&by=present_in").len(), 4);
     let weeks = rows(&mut buyer, "measure=visits&of=HS1&by=week&order=smallest");
     assert_eq!(
         weeks.iter().map(|week| &week["week"]).collect::<Vec<_>>(),

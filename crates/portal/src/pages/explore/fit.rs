@@ -87,7 +87,7 @@ pub fn fit<'page>(
     }
     let mut fitted = estimated(tables, kept)?;
     if fitted.wish.form != Form::Count && fitted.view.published().next().is_none() {
-        note("form", super::table::form_name(wish.form));
+        note("form", super::wish::form_name(wish.form));
         fitted = estimated(tables, Wish { form: Form::Count, ..fitted.wish })?;
     }
     if (wish.against.is_some() || wish.rival.is_some()) && fitted.view.against.is_none() {

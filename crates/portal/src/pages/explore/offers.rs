@@ -11,8 +11,8 @@ use serde_json::{Value, json};
 
 use super::fit::{Fitted, first_answered};
 use super::question::Question;
-use super::table::form_name;
 use super::tables::{Tables, direction_of};
+use super::wish::form_name;
 use super::wish::{Condition, End, FAMILIES, FORMS, Wish};
 use crate::brief::{Axis, Label, Line, View, dates_of, is_end, week_from, whole_weeks};
 

@@ -35,18 +35,12 @@ pub struct Question<'page> {
 impl<'page> Question<'page> {
     /// None if SQL has no such view or column, or the days lie in two months.
     pub fn of(shelf: &Shelf<'page>, wish: &Wish) -> Option<Self> {
-        let measure: &Measure = match family_of(wish.measure).name {
-            _ if [&COMMUTERS, &LOCAL_AUDIENCE, &SHARED_AUDIENCE, &SHARED_PEOPLE]
-                .contains(&wish.measure) =>
-            {
-                return None;
-            }
-            "footfall" => &VISITORS,
-            "everybody" => &PEOPLE,
-            "movement" => &TRAVELLERS,
-            "web" => &AUDIENCE,
-            _ => return None,
-        };
+        if [&COMMUTERS, &LOCAL_AUDIENCE, &SHARED_AUDIENCE, &SHARED_PEOPLE].contains(&wish.measure) {
+            return None;
+        }
+        let measure: &Measure = [&VISITORS, &PEOPLE, &TRAVELLERS, &AUDIENCE]
+            .into_iter()
+            .find(|of_people| family_of(wish.measure).measures.contains(of_people))?;
         let wanted = dates_of(&wish.when);
         let (releases, products) = (
             shelf.source.readable.products.iter().flat_map(|product| &product.manifests),
@@ -209,7 +203,7 @@ impl<'page> Question<'page> {
         let mut entries: Vec<Entry<'page>> = entries.collect();
         let policy = shelf.visit.portal.service.run().policy;
         let codes = Codes::new(&policy.geography, &policy.sites, &policy.coverage);
-        // An answer has no order. Bands have that of their lists, and hours that of their numbers.
+        // An answer has no order. Bands have that of their lists, hours that of their numbers, and dates that of their text.
         entries.sort_by_cached_key(|entry| {
             let labelled = self.lines[entry.line]
                 .axes
@@ -222,7 +216,7 @@ impl<'page> Question<'page> {
                     .ok()
                     .or_else(|| codes.list(key).labels().iter().position(|word| word == label))
             };
-            labelled.map(rank).collect::<Vec<Option<usize>>>()
+            labelled.map(|(key, label)| (rank((key, label)), label.clone())).collect::<Vec<_>>()
         });
         let view = View { lines: self.lines, entries, ..View::default() };
         Ok(Fitted { wish: self.wish, view, subjects: Lines::default(), dropped: Vec::new() })

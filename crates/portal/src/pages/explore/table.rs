@@ -9,7 +9,7 @@ use serde_json::json;
 
 use super::fit::Fitted;
 use super::tables::SIDE_BY_SIDE;
-use super::wish::FORMS;
+use super::wish::form_name;
 use crate::brief::{Axis, Entry, Form, Label, Line, Panel, Pivot, Shelf, View, is_end};
 use crate::cells::{Cell, PoolMembers};
 
@@ -29,10 +29,6 @@ pub struct Display<'text> {
     pub order: &'text str,
     /// `chart`, `table` or `map`.
     pub show: &'text str,
-}
-
-pub fn form_name(form: estimator::Form) -> &'static str {
-    FORMS.iter().find(|(_, other)| *other == form).map_or("", |(name, _)| name)
 }
 
 fn labels_on<'view>(entries: impl Iterator<Item = &'view Entry<'view>>, axis: usize) -> usize {
@@ -86,6 +82,14 @@ fn blank(fitted: &Fitted<'_>, view: &View<'_>, id: &'static str) -> Panel {
 fn pivot_of(view: &View<'_>, entries: &[&Entry<'_>]) -> Pivot {
     let axes = view.lines.first().map_or(0, |line| line.axes.len());
     let subjects = view.lines.iter().map(|line| line.series.subject).collect::<BTreeSet<_>>().len();
+    // Each town has other districts, so side by side most cells would be of no place at all.
+    let is_by_own_parts = view.lines.iter().any(|line| {
+        let subject = line.request.filters.first().map(|filter| Axis::Key(filter.key));
+        subject.is_some_and(|subject| line.axes == [subject])
+    });
+    if subjects > 1 && is_by_own_parts {
+        return Pivot { has_subjects_in_rows: true, column_axis: None };
+    }
     let has_subjects_in_rows = subjects > SIDE_BY_SIDE || subjects > 1 && axes != 1;
     let directions = view.lines.len() / subjects.max(1);
     let is_short =
@@ -272,7 +276,8 @@ pub fn totals(shelf: &Shelf<'_>, fitted: &Fitted<'_>) -> Result<Vec<Panel>> {
         shelf,
         blank(fitted, &totals, "total"),
         Pivot::default(),
-        totals.published(),
+        // A hidden total stays beside a published one, which would else pass for that of all subjects.
+        totals.entries.iter().filter(|_| totals.published().next().is_some()),
     )];
 
     let other_end =

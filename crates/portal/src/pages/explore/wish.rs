@@ -68,6 +68,10 @@ pub const FORMS: [(&str, Form); 4] = [
     ("index", Form::Index),
 ];
 
+pub fn form_name(form: Form) -> &'static str {
+    FORMS.iter().find(|(_, other)| *other == form).map_or("", |(name, _)| name)
+}
+
 pub fn family_of(measure: &Measure) -> &'static Family {
     FAMILIES.iter().find(|family| family.measures.contains(&measure)).unwrap_or(&FAMILIES[0])
 }
