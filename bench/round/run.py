@@ -1,7 +1,8 @@
 """Compares a round of many local clients with one client's release of its own, at the same price for each.
 
 usage: run.py QUORATE NEW-FOLDER [CLIENTS]
-Each client has one town centre. A modelled person stays in 3.2 neighbouring centres on average, and one in a hundred in 13
+Each client has one town centre. A modelled person stays in 3.2 neighbouring centres on average, and one in a
+hundred in 13
 or more. Prices are the defaults for 27 million customers.
 """
 
