@@ -2,8 +2,7 @@
 
 usage: run.py QUORATE NEW-FOLDER [CLIENTS]
 Each client has one town centre. A modelled person stays in 3.2 neighbouring centres on average, and one in a
-hundred in 13
-or more. Prices are the defaults for 27 million customers.
+hundred in 13 or more. Prices are the defaults for 27 million customers.
 """
 
 import collections
