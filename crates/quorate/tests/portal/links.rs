@@ -156,9 +156,11 @@ pub fn the_explorer_answers_what_it_offers(
             format!("/explore?of={}&shown={shown}&{}", encoded(subjects), fields.join("&"));
         let reply = browser.get(&address);
         assert_eq!(reply.status, 200, "{address}");
+        // Where no table has the subjects, the form keeps the measure that was asked for, which is no offer.
+        let is_offer = !value.is_empty() && (value != shown || page.contains("id=\"view\""));
         page = reply.body;
         assert_plain_words(&address, &page);
-        if ["measure", "by", "form"].contains(&name.as_str()) && !value.is_empty() {
+        if ["measure", "by", "form"].contains(&name.as_str()) && is_offer {
             assert_eq!(options(&page)[&name].chosen, value, "{address}");
             assert!(page.contains("id=\"view\""), "{address}");
         }
