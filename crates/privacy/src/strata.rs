@@ -1,6 +1,6 @@
 //! Parallel composition: people pay only for plans that can depend on them.
 //!
-//! Each person has one stratum in each version of the homes. A charge goes to everybody, or to some strata of one version.
+//! Each person has at most one stratum in each assignment. A charge goes to everybody, or to some strata of one assignment.
 //! Proof: strata.md. Source: McSherry 2009, Theorem 4; privacy model §8 (strata).
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -10,17 +10,33 @@ use crate::unit::Budget;
 /// The people on whom a plan can depend, where these are not all.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Strata {
-    /// Names the assignment of people to strata: another name for each assignment.
+    /// Names a version of the homes. Those that are alike up to a `~` have one assignment of people to strata.
     pub homes: String,
     /// The codes of the strata.
     pub codes: BTreeSet<String>,
+}
+
+impl Strata {
+    /// The name of the assignment that a version of the homes has.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn assignment(homes: &str) -> &str {
+        homes.split_once('~').map_or(homes, |(assignment, _)| assignment)
+    }
+
+    /// The name of a further `version` with the assignment of `homes`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn later_homes(homes: &str, version: &str) -> String {
+        format!("{}~{version}", Self::assignment(homes))
+    }
 }
 
 /// What the people of one period have paid.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Spending {
     everybody: Budget,
-    /// By version of the homes, then by stratum.
+    /// By assignment, then by stratum.
     confined: BTreeMap<String, BTreeMap<String, Budget>>,
 }
 
@@ -31,7 +47,7 @@ impl Spending {
             self.everybody = self.everybody.saturating_add(cost);
             return;
         };
-        let own = self.confined.entry(homes.clone()).or_default();
+        let own = self.confined.entry(Strata::assignment(homes).to_owned()).or_default();
         for code in codes {
             let spent = own.entry(code.clone()).or_default();
             *spent = spent.saturating_add(cost);
@@ -40,11 +56,11 @@ impl Spending {
 
     /// The most that any person of `strata`, or any person at all, can have paid, in each currency.
     ///
-    /// Guarantee: it also bounds a person who lived in the dearest stratum of every other version of the homes.
+    /// Guarantee: it also bounds a person who lived in the dearest stratum of every other assignment.
     #[must_use]
     pub fn most(&self, strata: Option<&Strata>) -> Budget {
         let dearest = self.confined.iter().map(|(homes, spent)| {
-            let asked = strata.filter(|it| it.homes == *homes);
+            let asked = strata.filter(|strata| Strata::assignment(&strata.homes) == homes);
             let own = spent.iter().filter(|it| asked.is_none_or(|of| of.codes.contains(it.0)));
             own.map(|it| *it.1).fold(Budget::ZERO, Budget::greatest)
         });
@@ -62,10 +78,12 @@ impl Spending {
         &'own self,
         homes: &'own str,
     ) -> impl Iterator<Item = (&'own str, Budget)> {
-        self.confined.get(homes).into_iter().flat_map(BTreeMap::keys).map(move |code| {
-            let own = Strata { homes: homes.to_owned(), codes: BTreeSet::from([code.clone()]) };
-            (code.as_str(), self.most(Some(&own)))
-        })
+        self.confined.get(Strata::assignment(homes)).into_iter().flat_map(BTreeMap::keys).map(
+            move |code| {
+                let own = Strata { homes: homes.to_owned(), codes: BTreeSet::from([code.clone()]) };
+                (code.as_str(), self.most(Some(&own)))
+            },
+        )
     }
 }
 

@@ -49,6 +49,8 @@ pub mod manifest;
 #[doc(hidden)]
 pub mod markings;
 pub mod masts;
+#[doc(hidden)]
+pub mod movers;
 pub mod names;
 pub mod outages;
 pub mod own_zones;

@@ -233,8 +233,11 @@ impl Run<'_> {
             purse.history.charges().into_iter().filter(|it| it.charge.period == purse.period);
         if other.left(reserve, share) != purse.left(reserve, share) {
             " A question about the residents of other areas may have more left."
-        } else if charges.filter_map(|it| it.charge.strata).any(|it| it.homes != record.homes) {
-            " People may have moved with a new customer record, so earlier questions about one area now count for all."
+        } else if charges
+            .filter_map(|it| it.charge.strata)
+            .any(|paid| Strata::assignment(&paid.homes) != Strata::assignment(&record.homes))
+        {
+            " Homes were corrected or restored, so earlier questions about one area now count for all."
         } else {
             ""
         }

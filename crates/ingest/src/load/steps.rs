@@ -64,6 +64,7 @@ mod public;
 mod replaced;
 mod side_step;
 mod sites;
+mod strata;
 mod whole_days;
 
 /// What a batch works with and what it has done so far.
@@ -284,6 +285,7 @@ impl<'door> Load<'door> {
             self.book.check_shares()?;
             objections.clone()?;
         }
+        let keeps_strata = self.carry_strata(files)?;
         self.hold_mass_changes(files, report)?;
         // After the people are checked: a topology without a usable cell has an error of its own.
         of(Class::Cells).zip(of_cells).for_each(|(file, tally)| self.book.add(file, tally));
@@ -335,10 +337,15 @@ impl<'door> Load<'door> {
         report.people.excluded =
             u32::try_from(self.people.excluded.all().len()).unwrap_or(u32::MAX);
         report.files_loaded = files.iter().map(|it| it.label.clone()).collect();
-        self.finish(files, &report.name())
+        self.finish(files, &report.name(), keeps_strata)
     }
 
-    fn finish(mut self, files: &[SourceFile], batch: &str) -> Result<(Manifest, Book)> {
+    fn finish(
+        mut self,
+        files: &[SourceFile],
+        batch: &str,
+        keeps_strata: bool,
+    ) -> Result<(Manifest, Book)> {
         // Data that no scan reads leaves the snapshot unchanged, so its releases remain paid for.
         let is_reference = |it: &SourceFile| it.mapping.class.is_reference();
         let before = self.vault.record(self.period);
@@ -371,11 +378,10 @@ impl<'door> Load<'door> {
             rows: rows.get(file.hash.as_str()).copied(),
             basis: file.mapping.basis.clone(),
         }));
-        // Whether or not anybody moved, so that no budget reveals anything about a person.
         let source = HomeSource::of(&self.record);
         let has_customers = files.iter().any(|it| it.mapping.class == Class::Customers);
         if self.record.homes.is_empty() || has_customers || (source.is_of_nights() && !same) {
-            self.record.homes = [source.prefix(), &random_name()?].concat();
+            self.rename_homes(source, keeps_strata)?;
         }
         self.manifest.lists.insert(self.period.to_string(), self.lists.history);
         self.manifest.periods.insert(self.period.to_string(), self.record);

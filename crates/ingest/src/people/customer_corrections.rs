@@ -104,7 +104,8 @@ impl Told {
                     .chain(Attributes::arrays(&now, &vault::sectors::type_in(batch)));
                 // The table keeps the columns that it was written with.
                 let own = all.zip(columns()).filter(|it| batch.column_by_name(it.1.0).is_some());
-                Ok(own.map(|it| it.0).collect())
+                let marks = batch.column_by_name(vault::movers::COLUMN).cloned();
+                Ok(own.map(|it| it.0).chain(marks).collect())
             })?;
         }
         Ok(all)

@@ -6,6 +6,8 @@
 
 use std::collections::BTreeMap;
 
+use roaring::RoaringBitmap;
+
 use crate::people::register::{Holding, Status, status_on};
 use crate::record::calendar::{DaySet, days_of};
 use crate::record::sort_key::FIRST_DAY;
@@ -29,6 +31,8 @@ pub struct Moved {
     pub other_consent: Affected,
     /// Numbers and accounts that no earlier list had.
     pub arrived: Affected,
+    /// The persons who get a number or account that was known and not theirs.
+    pub successors: RoaringBitmap,
     /// How many numbers of counted people lose some day of the month.
     pub contracts_cut: u64,
     /// How many numbers lose their consent for some day.

@@ -3,7 +3,7 @@
 use std::fs;
 
 use error::Result;
-use ingest::{IngestOptions, ingest};
+use ingest::{IngestOptions, ingest_on_terms};
 use privacy::Budget;
 use publication::Publication;
 use publication::View;
@@ -141,17 +141,65 @@ fn a_statement_fits_if_it_fits_every_area() {
     ask(&operator, "", &both("AB")).unwrap();
 }
 
+/// The people whom a count of an area's residents would find, before noise.
+fn exact_residents(operator: &Operator, condition: &str) -> i128 {
+    let sql = format!("SELECT COUNT(*) FROM subscriber WHERE {condition}");
+    let plan = in_session(operator, "", |session| {
+        session.decide(&sql).unwrap().plans().next().unwrap().clone()
+    });
+    let snapshot = Vault::open(&operator.instance).unwrap().snapshot(plan.period).unwrap();
+    super::replay::exact_draws(&plan, &snapshot).iter().sum()
+}
+
 #[test]
-fn after_a_new_customer_record_anybody_may_have_lived_in_the_dearest_area() {
+fn areas_share_their_cost_through_nightly_lists_and_no_mover_pays_in_two() {
     let operator = Operator::fresh().with_reserve("0.0005");
+    let residents = || {
+        ["area = 'AB'", "area = 'M'", "true"].map(|condition| exact_residents(&operator, condition))
+    };
+    let [north, south, all] = residents();
+    // Before any area has paid, a move is simply a move.
+    load_homes(&operator, 1..3, "M1 1AA", "account", None).unwrap();
+    assert_eq!(residents(), [north - 2, south + 2, all]);
+    ask(&operator, "", &people("area = 'AB'")).unwrap();
+    load_homes(&operator, 3..6, "M1 1AA", "account", None).unwrap();
+    // The marks outlast a move within the area, and a number that gets another account.
+    load_homes(&operator, 1..6, "M1 2AA", "account", None).unwrap();
+    load_homes(&operator, 6..7, "M1 1AA", "second-account", None).unwrap();
+    assert_eq!(residents()[1], south + 2);
+    assert!(residents()[2] >= all - 1);
+    ask(&operator, "", &people("area = 'M'")).unwrap();
+    assert_eq!(operator.run().history().unwrap().spent("2026-10").rho.to_string(), "0.0005");
+}
+
+#[test]
+fn many_movers_wait_for_a_decision_and_then_anybody_may_have_lived_in_the_dearest_area() {
+    let operator = Operator::fresh().with_reserve("0.0005");
+    let south = exact_residents(&operator, "area = 'M'");
     ask(&operator, "", &people("area = 'AB'")).unwrap();
     move_somebody(&operator);
+    assert_eq!(load_homes(&operator, 1..201, "M1 1AA", "account", None).unwrap_err().code(), "I27");
+    load_homes(&operator, 1..201, "M1 1AA", "account", Some("students")).unwrap();
+    assert_eq!(exact_residents(&operator, "area = 'M'"), south + 200);
     let refused = ask(&operator, "", &people("area = 'M'")).unwrap_err();
     assert!(
-        refused.code() == "L06" && refused.to_string().contains("People may have moved"),
+        refused.code() == "L06" && refused.to_string().contains("Homes were corrected"),
         "{refused}"
     );
     assert_eq!(ask(&operator, "", &people("area = 'AB'")).unwrap().1.charged, Budget::ZERO);
+}
+
+#[test]
+fn a_vault_that_lacks_a_charged_list_does_not_keep_its_strata() {
+    let operator = Operator::fresh().with_reserve("0.001");
+    ask(&operator, "", &people("area = 'AB'")).unwrap();
+    let (vault, backup) = (operator.instance.vault_dir(), Operator::copy(&operator.instance));
+    move_somebody(&operator);
+    ask(&operator, "", &people("area = 'AB' AND hour >= 1")).unwrap();
+    fs::remove_dir_all(&vault).unwrap();
+    fs::rename(backup.instance.vault_dir(), &vault).unwrap();
+    load_homes(&operator, 2..3, "M1 1AA", "account", None).unwrap();
+    assert_eq!(ask(&operator, "", &people("area = 'M'")).unwrap_err().code(), "L06");
 }
 
 #[test]
@@ -182,13 +230,39 @@ fn days_that_are_not_loaded_cost_nothing_and_an_unaffordable_question_is_explain
 
 /// Loads a customer record in which one person has another home.
 fn move_somebody(operator: &Operator) {
+    assert_eq!(load_homes(operator, 1..2, "M1 1AA", "account", None).unwrap(), 1);
+}
+
+/// Loads a list that gives some people of the north a postcode; returns how many it corrects.
+fn load_homes(
+    operator: &Operator,
+    numbers: std::ops::Range<u32>,
+    postcode: &str,
+    account: &str,
+    accepted: Option<&str>,
+) -> Result<u32> {
     let record = operator.instance.root.with_file_name("customers.csv");
-    let moved = "north-a-000001,north-a-000001-account,F,1975,M1 1AA,consumer,2020-01-01,,true,false,true,phone";
-    fs::write(&record, format!("{CUSTOMERS}\n{moved}\n")).unwrap();
+    let row = |number| {
+        format!(
+            "north-a-{number:06},north-a-{number:06}-{account},F,1975,{postcode},consumer,2020-01-01,,true,false,true,phone\n"
+        )
+    };
+    fs::write(&record, format!("{CUSTOMERS}\n{}", numbers.map(row).collect::<String>())).unwrap();
     let options = IngestOptions { period: "2026-10".parse().ok(), ..IngestOptions::default() };
-    let report =
-        ingest(&operator.instance, &[record], &options, &SystemClock, &mut |_| ()).unwrap();
-    assert_eq!(report.people.corrected, 1);
+    let (mut terms, mut corrected) = (ingest::Terms::from(options), 0);
+    terms.accepted = accepted;
+    ingest_on_terms(
+        &operator.instance,
+        &[record],
+        terms,
+        &SystemClock,
+        &mut |_| (),
+        &mut |report| {
+            corrected = report.people.corrected;
+            Ok(())
+        },
+    )?;
+    Ok(corrected)
 }
 
 const BY_AREA: &str = "SELECT COUNT(DISTINCT subscriber_id) AS n, lo(COUNT(DISTINCT subscriber_id)), \

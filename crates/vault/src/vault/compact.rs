@@ -129,13 +129,18 @@ impl<'vault> Compaction<'vault> {
             let tokens = tokens.map(|(it, gone)| if *gone { 0 } else { *it });
             let sectors = super::sectors::read(batch, &path)?.into_iter().zip(&gone);
             let sectors = sectors.map(|(it, gone)| if *gone { super::sectors::NONE } else { it });
-            Ok(vec![
+            let mut columns: Vec<ArrayRef> = vec![
                 Arc::new(persons.clone()),
                 Arc::new(UInt32Array::from_iter_values(tokens)),
                 bytes(2)?,
                 bytes(3)?,
                 super::sectors::column(batch.column(4).data_type(), sectors),
-            ])
+            ];
+            // Every blank row is marked, so that the mark tells nothing of its person.
+            if let Some((marks, _)) = batch.schema_ref().column_with_name(super::movers::COLUMN) {
+                columns.push(bytes(marks)?);
+            }
+            Ok(columns)
         })?;
         Ok(())
     }

@@ -26,6 +26,9 @@ pub struct ListHistory {
     pub events: DaySources,
     pub web: DaySources,
     pub accepted: Vec<AcceptedChange>,
+    /// The earlier versions of the homes that have the strata of the present one.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub homes_of_same_strata: Vec<String>,
 }
 
 impl ListHistory {
