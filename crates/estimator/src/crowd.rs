@@ -3,6 +3,7 @@
 //! 1. The [`excess`] of a group is its people on the day, less those of the ordinary day.
 //! 2. How often the excess was seen again says how many were never seen ([`publication::crowd`]).
 //! 3. Each part of the [`Crowd`] is scaled as the whole is, and weighted by where its people live.
+//! 4. Fans whose homes the venue's masts serve were subtracted with the ordinary day, and are added back.
 //!
 //! Guarantee: a hidden group stands for a number only if it is known to be too small, and no figure is given unless
 //! the lower end of its excess reaches the floor.
@@ -10,57 +11,30 @@
 use std::collections::BTreeMap;
 
 use publication::Ratio;
-use publication::crowd::{OrdinaryUse, Sightings};
 
 /// The people of each group, by its label; a total has the empty label.
 pub type Groups = BTreeMap<String, Ratio>;
 
-/// What one answer says of its groups.
-#[derive(Clone, Debug)]
-#[non_exhaustive]
-pub struct Counts {
-    /// Those that are published.
-    pub published: Groups,
-    /// The most people that any other has; none if one may be withheld, and so have any size.
-    pub hidden_at_most: Option<f64>,
-}
-
-impl Counts {
-    /// The published groups, and what bounds the others.
-    #[must_use]
-    pub const fn new(published: Groups, hidden_at_most: Option<f64>) -> Self {
-        Self { published, hidden_at_most }
-    }
-
-    /// Whether a group is published, or known to be too small.
-    #[must_use]
-    pub fn knows(&self, label: &str) -> bool {
-        self.people(label).is_some()
-    }
-
-    fn people(&self, label: &str) -> Option<Ratio> {
-        let too_small =
-            self.hidden_at_most.map(|most| Ratio { value: most / 2.0, lo: 0.0, hi: most });
-        self.published.get(label).copied().or(too_small)
-    }
-}
-
-/// How many more people were seen than on the ordinary day, in each group that the event publishes and the ordinary day knows.
+/// A group that is hidden for being under a threshold; `likely` is a guess from other figures.
 #[must_use]
-pub fn excess(event: &Groups, ordinary: &Counts) -> Groups {
-    let beyond_usual = |(label, people): (&String, &Ratio)| {
-        let usual = ordinary.people(label)?;
-        let taken = Ratio { value: -usual.value, lo: -usual.hi, hi: -usual.lo };
-        Some((label.clone(), Ratio::sum([*people, taken])))
-    };
-    event.iter().filter_map(beyond_usual).collect()
+pub fn too_small(threshold: f64, likely: f64) -> Ratio {
+    Ratio { value: likely.min(threshold / 2.0), lo: 0.0, hi: threshold }
 }
 
-/// The sightings of some people in so many hours; none unless each hour has a figure.
+/// How many more people were seen than on the ordinary day.
 #[must_use]
-pub fn sightings(people: Ratio, by_hour: &Groups, hours: usize) -> Option<Sightings> {
-    (by_hour.len() == hours)
-        .then(|| Sightings { people, person_hours: Ratio::sum(by_hour.values().copied()) })
+pub fn excess(event: Ratio, ordinary: Ratio) -> Ratio {
+    Ratio::sum([event, Ratio { value: -ordinary.value, lo: -ordinary.hi, hi: -ordinary.lo }])
+}
+
+/// Scales parts that exceed their `whole`, or that are all of it, so that they add up to it.
+pub fn fit_to(parts: &mut Groups, whole: Ratio, are_all: bool) {
+    let factor = whole.value / parts.values().map(|part| part.value).sum::<f64>();
+    if are_all || factor < 1.0 {
+        for part in parts.values_mut() {
+            *part = part.times(factor).at_most(whole.hi).rounded(0);
+        }
+    }
 }
 
 /// Adults for each customer, by home authority: the weight of a crowd depends on where it lives, and not on where it meets.
@@ -129,12 +103,6 @@ impl Seen {
         self.customers.times(self.weight()).rounded(0)
     }
 
-    /// Their sightings, from the excess of each of so many hours; none unless each has one.
-    #[must_use]
-    pub fn sightings(&self, by_hour: &Groups, hours: usize) -> Option<Sightings> {
-        sightings(self.customers, by_hour, hours)
-    }
-
     fn weight(&self) -> f64 {
         self.weights.of_crowd(self.customers.value, &self.origins)
     }
@@ -147,14 +115,41 @@ pub struct Crowd {
     customers: Ratio,
     /// The crowd's share of the network's active phones, during the event.
     share_of_network: f64,
+    /// Those of it who were seen, for each one of its excess.
+    over_excess: f64,
 }
 
+/// A third: where more of a town counts as at the venue on any day, they are mostly out there and not at home.
+const LOST_SHARE_MAX: f64 = 1.0 / 3.0;
+
 impl Crowd {
-    /// None if too few were seen again to tell how many were missed.
+    /// A crowd of so many `customers`, with this share of the network's active phones.
     #[must_use]
-    pub fn new(seen: Seen, at_venue: Sightings, usual: &OrdinaryUse) -> Option<Self> {
-        let share_of_network = at_venue.person_hours.value / usual.sightings.person_hours.value;
-        Some(Self { seen, customers: usual.crowd(at_venue)?, share_of_network })
+    pub const fn new(seen: Seen, customers: Ratio, share_of_network: f64) -> Self {
+        Self { seen, customers, share_of_network, over_excess: 1.0 }
+    }
+
+    /// The same with the fans who counted as there on the ordinary day, because the venue's masts serve their homes.
+    /// `counted_at_home` is the share of each home's customers who did.
+    ///
+    /// Say that half of the crowd is seen, and a tenth of a town counts as there on any evening. Then 1,000 fans from it add
+    /// 500 sightings and take 100 away, so its excess of 400 is raised by a quarter.
+    #[must_use]
+    pub fn with_neighbours(mut self, counted_at_home: &BTreeMap<String, f64>) -> Self {
+        let (for_each_seen, mut added) = (self.for_each_seen().value, 0.0);
+        for (home, people) in &mut self.seen.origins {
+            let lost = counted_at_home
+                .get(home)
+                .map_or(0.0, |share| (share * for_each_seen).min(LOST_SHARE_MAX));
+            let more = people.value * lost / (1.0 - lost);
+            // Neighbours may be keener than the rest of their town, or less keen.
+            *people = Ratio::sum([*people, Ratio { value: more, lo: more / 2.0, hi: 1.5 * more }]);
+            added += more;
+        }
+        self.over_excess = 1.0 + added / self.seen.customers.value;
+        self.seen.customers = self.seen.customers.times(self.over_excess);
+        self.customers = self.customers.times(self.over_excess);
+        self
     }
 
     /// The same, weighted by the excess of each home.
@@ -190,7 +185,7 @@ impl Crowd {
     /// Its people in groups such as ages, from their excess.
     #[must_use]
     pub fn parts(&self, excess: &Groups) -> Groups {
-        self.all_scaled(excess, self.for_each_seen())
+        self.all_scaled(excess, self.for_each_seen().times(self.over_excess))
     }
 
     /// Its active phones in each hour, from their excess.
@@ -252,19 +247,13 @@ mod tests {
     }
 
     #[test]
-    fn a_hidden_group_is_subtracted_only_if_it_is_known_to_be_small() {
-        let found = |hidden_at_most| {
-            let groups =
-                excess(&homes(&[900.0, 4_000.0]), &Counts::new(homes(&[600.0]), hidden_at_most));
-            format!(
-                "{:?}",
-                groups
-                    .values()
-                    .map(|people| [people.value, people.lo, people.hi])
-                    .collect::<Vec<_>>()
-            )
-        };
-        assert_eq!(found(Some(400.0)), "[[3800.0, 3600.0, 4000.0], [300.0, 300.0, 300.0]]");
-        assert_eq!(found(None), "[[300.0, 300.0, 300.0]]");
+    fn fans_who_count_as_there_from_their_homes_are_added_back() {
+        // 1,000 fans from each town, half of whom are seen.
+        let seen = Seen::new(Ratio::exact(900.0), HomeWeights::of_customers(), 50.0).unwrap();
+        let crowd =
+            Crowd::new(seen, Ratio::exact(1_800.0), 0.1).with_origins(homes(&[400.0, 500.0]));
+        let crowd = crowd.with_neighbours(&[("near".to_owned(), 0.1)].into());
+        let found = [crowd.origins()["near"], crowd.origins()["far"], crowd.attendance()];
+        assert_eq!(found.map(|people| people.value.to_string()), ["1000", "1000", "2000"]);
     }
 }

@@ -9,6 +9,7 @@ mod bounded;
 mod consent;
 mod counters;
 mod crossing;
+mod crowd_cells;
 mod derived_row;
 pub(crate) mod headcount;
 mod homes;

@@ -5,6 +5,8 @@
 
 pub mod calibration;
 pub mod coarse_totals;
+#[doc(hidden)]
+pub mod crowd;
 mod family;
 mod mechanism;
 mod pools;
@@ -216,6 +218,13 @@ impl PrivatePlan {
         self.subject.is_question()
     }
 
+    /// Whether it measures the crowd of an event (`plan/crowd.rs`).
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_of_event(&self) -> bool {
+        self.filters.iter().any(|filter| filter.dimension == crowd::CELL)
+    }
+
     /// What its product declares.
     #[doc(hidden)]
     #[must_use]
@@ -358,7 +367,9 @@ impl PrivatePlan {
         }
         self.check_cells()?;
         self.check_pools()?;
+        // The tables of an event share a list of labels, and none is the total of another.
         if self.is_question()
+            && !self.is_of_event()
             && let Some(Untied { what, allowed }) = untied(&self.families)
         {
             return Err(Error::policy(Code::P03, what).allowed(allowed));

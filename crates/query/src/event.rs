@@ -1,12 +1,16 @@
 //! The crowd at a venue in some hours, beyond the people of an ordinary day.
 //!
-//! It asks ordinary questions, which pass the gate and are charged like any others, and `estimator::crowd` computes the rest.
+//! Its one plan passes the gate and is charged like any question, and `estimator::crowd` computes the rest.
 
 mod authority;
+mod counts;
+mod format_7;
 mod like_counts;
-mod questions;
+mod purchase;
 mod report;
 mod request;
+mod statements;
+mod tables;
 
 pub use authority::{approve_brief, request_brief};
 pub use report::EventReport;

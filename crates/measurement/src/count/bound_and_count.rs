@@ -16,6 +16,7 @@ use serde::{Deserialize, Serialize};
 use super::blocks::{Block, Files, Rows};
 use super::counters::Counters;
 use super::crossing::Crossing;
+use super::crowd_cells::CrowdCells;
 use super::derived_row::DerivedRow;
 use super::list_cells::ListCells;
 use super::month::{Deriver, Month};
@@ -116,6 +117,7 @@ struct Tap<'feed> {
     feed: &'feed Feed,
     lists: Option<ListCells>,
     crossing: Option<Crossing>,
+    crowd: Option<CrowdCells>,
     passed: Vec<u64>,
 }
 
@@ -125,6 +127,7 @@ impl<'feed> Tap<'feed> {
             feed,
             lists: feed.lists.clone(),
             crossing: feed.crossing.clone(),
+            crowd: feed.crowd.clone(),
             passed: Vec::new(),
         }
     }
@@ -134,6 +137,9 @@ impl<'feed> Tap<'feed> {
     fn rows<'own>(&'own mut self, block: &'own Block, of: &'own Derived, at: usize) -> &'own [u64] {
         let (feed, person) = (self.feed, of.person(block, at, self.feed));
         let stored = block.lists[feed.stored].of(at);
+        if let Some(crowd) = &mut self.crowd {
+            return crowd.rows(person, stored);
+        }
         let rows = match (feed.derived, &mut self.crossing, &mut self.lists) {
             (Some(list), Some(crossing), _) => crossing.rows(person, of.lists[list].of(at), stored),
             (Some(list), ..) => of.lists[list].of(at),
@@ -175,7 +181,7 @@ impl<'count> Counter<'count> {
         };
         let (own, tally) = &mut **own;
         for (at, role) in derived.roles.iter().enumerate() {
-            if !role.is_in(own.feed.view) {
+            if !role.is_in(own.feed.view) || !own.feed.is_paid_by(block.people[at]) {
                 continue;
             }
             // Nothing is skipped for somebody outside a cohort, so that its size shows little in the time.
@@ -215,7 +221,8 @@ impl<'count> Counter<'count> {
 fn add_recalled_vectors(feed: &Feed, block: &Block, derived: &Derived, counters: &mut Counters) {
     let Some(list) = feed.derived else { return };
     for (at, role) in derived.roles.iter().enumerate() {
-        if *role == Role::Customer && feed.spec.admits(block.people[at]) {
+        let person = block.people[at];
+        if *role == Role::Customer && feed.is_paid_by(person) && feed.spec.admits(person) {
             thinning::add(thinning::of_rows(derived.lists[list].of(at)), counters);
         }
     }
@@ -312,6 +319,7 @@ fn derive(
         let mut vectors = None;
         for counter in counters.iter_mut().filter(|_| role == Role::Customer) {
             if let Counter::Thinning(own, counters) = counter
+                && own.is_paid_by(person)
                 && own.spec.admits(if own.reads_night_homes { housed } else { person })
                 && let Some(own) = vectors.get_or_insert_with(|| thinning::vectors(&mut lived))
             {

@@ -58,7 +58,7 @@ pub fn reads_night_homes(plan: &PrivatePlan, snapshot: &Snapshot) -> bool {
     let is_grouped = plan.marginals().flat_map(|(_, table)| &table.by).any(|key| key.is_home());
     let is_filtered = plan.filters.iter().any(|filter| filter.dimension.is_home());
     if snapshot.has_night_homes() {
-        return is_grouped || is_filtered || Joint::of(plan).is_some();
+        return is_grouped || is_filtered || Joint::of(plan).is_some() || plan.is_of_event();
     }
     is_grouped && !is_filtered && !plan.is_question() && !snapshot.stays.days.is_empty()
 }
@@ -68,8 +68,9 @@ pub fn reads_night_homes(plan: &PrivatePlan, snapshot: &Snapshot) -> bool {
 /// # Errors
 /// As [`of`].
 pub fn days_asked(plan: &PrivatePlan) -> Result<Vec<Term>> {
-    // The sites of a stay, named lists and the share of readable records are of all days.
+    // The sites of a stay, named lists, the phones in use at an event and the share of readable records are of all days.
     let reads_all = plan.view == View::StaySite
+        || plan.is_of_event()
         || !plan.codes.named().all().is_empty()
         || plan.families.iter().flat_map(|it| &it.quality).any(|it| it.visibility_rho.is_some());
     let filters = plan.filters.iter().filter(|it| it.dimension == Dimension::Day && !reads_all);

@@ -27,6 +27,8 @@ pub struct Person {
     pub silence: Silence,
     /// What the events say of the home, where a plan reads night homes.
     pub standing: Standing,
+    /// Whether another stratum may have paid for the person earlier.
+    pub has_moved: bool,
 }
 
 impl Person {
@@ -40,6 +42,7 @@ impl Person {
         sector: 0,
         silence: Silence::NONE,
         standing: Standing::AtAddress,
+        has_moved: false,
     };
 
     pub(super) const fn new(token: u32, known: Attributes) -> Self {
@@ -52,6 +55,7 @@ impl Person {
             sector: known.sector,
             silence: Silence::NONE,
             standing: Standing::AtAddress,
+            has_moved: false,
         }
     }
 

@@ -220,8 +220,9 @@ impl RowMap {
         let rows = &family.finest()[..];
         check_measures(plan)?;
         if plan.view.is_crossed() || rows.iter().any(|it| it.is_of_lists()) {
+            let mut families = (0..1 << (u64::BITS - FAMILY_AT)).zip(&plan.families);
             let own =
-                (0..1 << (u64::BITS - FAMILY_AT)).zip(&plan.families).find(|it| it.1.rows == rows);
+                families.find(|(_, other)| std::ptr::eq(*other, family) && other.rows == rows);
             let fits = Term::by(plan, rows)?.1 < 1 << (FAMILY_AT - HOUR_AT);
             return own.filter(|_| fits).map(|it| Self::Numbered(it.0)).ok_or_else(too_many);
         }

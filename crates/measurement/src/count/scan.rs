@@ -51,7 +51,8 @@ impl VaultFile {
 
     /// The columns of people that it has: an attribute may have been declared after it was written.
     pub fn columns_of_people(&self) -> Vec<&'static str> {
-        let all = vault::people::columns().into_iter().map(|it| it.0);
+        let all =
+            vault::people::columns().into_iter().map(|it| it.0).chain([vault::movers::COLUMN]);
         all.filter(|it| self.footer.schema().column_with_name(it).is_some()).collect()
     }
 

@@ -9,11 +9,13 @@ use serde::{Deserialize, Serialize};
 use super::blocks::{Sources, shared};
 use super::counters::Counters;
 use super::crossing::Crossing;
+use super::crowd_cells::CrowdCells;
 use super::headcount::Headcount;
 use super::inputs;
 use super::joint::Joint;
 use super::list_cells::ListCells;
 use super::month::{Derivation, Ground};
+use super::person::Person;
 use super::sorted_rows::RowKind;
 use super::tally::TallySpec;
 use super::weighting::Constants;
@@ -76,6 +78,10 @@ pub struct Feed {
     pub derived: Option<usize>,
     /// What turns a person's visits into cells, if the plan is by named lists.
     pub lists: Option<ListCells>,
+    /// What turns a person's presence into cells, if the plan is of an event.
+    pub crowd: Option<CrowdCells>,
+    /// Whether only some strata pay, so that whoever has changed stratum must be left out.
+    pub has_strata: bool,
     /// What pairs stays with visits, if the view is crossed.
     pub crossing: Option<Crossing>,
     /// The joint filter, unless the crossing applies it.
@@ -84,6 +90,13 @@ pub struct Feed {
     pub reads_night_homes: bool,
     /// The total that a person must have, if it is of a cohort for which one row is not enough.
     pub total: Option<(PersonTotal, Ranges)>,
+}
+
+impl Feed {
+    /// Whether the charge of its plan is sure to reach a person whom the filters admit (privacy strata.md).
+    pub const fn is_paid_by(&self, person: Person) -> bool {
+        !(self.has_strata && person.has_moved)
+    }
 }
 
 impl Settings {
@@ -187,6 +200,8 @@ impl Settings {
             stored,
             derived,
             lists: ListCells::of(plan, &days),
+            crowd: CrowdCells::of(plan, &snapshot.geography),
+            has_strata: plan.strata(snapshot).is_some(),
             crossing: view.is_crossed().then(|| Crossing::of(plan, &days)).transpose()?,
             joint: Joint::of(plan).filter(|_| !view.is_crossed()),
             reads_night_homes,

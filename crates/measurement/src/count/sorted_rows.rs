@@ -174,6 +174,11 @@ pub fn people_of(
         if column::<UInt32Type>(batch, "sector").is_ok() { u32::MAX } else { u16::MAX.into() };
     let known = known.into_iter().map(|it| Attributes { sector: it.sector.min(unknown), ..it });
     people.extend(token[from..to].iter().zip(known).map(|(token, it)| Person::new(*token, it)));
+    if let Some(marks) = vault::movers::marks(batch, Path::new("people"))? {
+        for (person, mark) in people.iter_mut().zip(&marks[from..to]) {
+            person.has_moved = *mark != 0;
+        }
+    }
     Ok(Some(first..last.saturating_add(1)))
 }
 

@@ -25,7 +25,7 @@ const FIELDS: [(&str, &str); 6] = [
     ("from", "19"),
     ("to", "22"),
     ("ordinary_day", ""),
-    ("within", "200"),
+    ("within", "100"),
 ];
 
 pub async fn show(Extension(visit): Visiting) -> Answer {
@@ -109,7 +109,7 @@ fn request(visit: &Visit, loaded: &BTreeSet<Date>) -> Result<EventRequest, &'sta
     Ok(request)
 }
 
-/// The districts that are listed, or else those around a postcode or a town's centre.
+/// The districts that are listed, or else those around one district, a postcode or a town's centre: masts next door serve a crowd too.
 fn venue(visit: &Visit) -> Option<BTreeSet<String>> {
     let (gazetteer, typed) = (&visit.portal.gazetteer, field(visit, "place"));
     let district =
@@ -117,8 +117,13 @@ fn venue(visit: &Visit) -> Option<BTreeSet<String>> {
     let listed = typed
         .split(',')
         .map(|code| district(code.trim()).filter(|it| it.is_covered).map(|it| it.code.clone()));
-    listed.collect::<Option<_>>().or_else(|| {
-        let (lon, lat) = gazetteer.locate(typed)?;
-        districts_around(&gazetteer.geography, lat, lon).ok()
-    })
+    let mut districts: BTreeSet<String> = listed.collect::<Option<_>>().unwrap_or_default();
+    if districts.len() < 2 {
+        let around = gazetteer
+            .locate(typed)
+            .and_then(|(lon, lat)| districts_around(&gazetteer.geography, lat, lon).ok());
+        let is_covered = |code: &String| district(code).is_some_and(|entry| entry.is_covered);
+        districts.extend(around.into_iter().flatten().filter(is_covered));
+    }
+    Some(districts).filter(|districts| !districts.is_empty())
 }

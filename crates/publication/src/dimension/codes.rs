@@ -256,6 +256,14 @@ impl Codes {
         self
     }
 
+    /// The same lists, one of them replaced by these labels.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_labels(mut self, dimension: Dimension, labels: Vec<String>) -> Self {
+        *self.list_mut(dimension) = CodeList::whole(labels);
+        self
+    }
+
     /// The named lists of sites.
     #[must_use]
     pub const fn named(&self) -> &Lists {

@@ -3,21 +3,19 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use engine::run::{Partner, Run};
-use error::{Error, Result};
-use estimator::crowd::{Crowd, Groups, Seen, sightings};
+use error::Result;
+use estimator::crowd::{Crowd, Groups, Seen, fit_to};
 use jiff::civil::Date;
-use planning::policy::Within;
+use planning::plan::crowd::AGES;
+use planning::policy::Policy;
 use privacy::Budget;
 use publication::Ratio;
-use publication::crowd::OrdinaryUse;
 use reference::Level;
 use serde::Serialize;
 
-use super::questions::{AGES, EventQuestions, GENDERS, HOMES, HOURS, clock};
+use super::counts::{EventCounts, clock};
+use super::purchase::Purchase;
 use super::request::EventRequest;
-
-/// The whole network is counted to within one in so many of its customers.
-const NETWORK_PARTS: f64 = 400.0;
 
 /// The people at a venue beyond those of an ordinary day.
 #[derive(Default, Serialize)]
@@ -59,96 +57,107 @@ impl EventRequest {
     /// # Errors
     /// `I52` or `I53` for hours or days that cannot be compared; the refusal of a question that the attendance needs.
     pub fn cost_at_most(&self, run: &Run<'_>, partner: &Partner) -> Result<Budget> {
-        EventQuestions::open(self, run, partner)?.cost_at_most()
+        Purchase::open(self, run, partner)?.due()
     }
 
-    /// Asks one question after another for a partner's user, and stops paying once there is no crowd to describe.
+    /// Measures the event for a partner's user, unless its answer is stored.
     ///
     /// # Errors
-    /// As [`Self::cost_at_most`]; `L…` when the budget ends before the attendance is known, and `I52` when an answer
-    /// withholds a count that the attendance needs.
+    /// As [`Self::cost_at_most`]; `L…` when the budget does not pay for it, and `I52` when an answer withholds a count that
+    /// the attendance needs.
     pub fn ask(&self, run: &Run<'_>, partner: &Partner, user: Option<&str>) -> Result<EventReport> {
-        let mut questions = EventQuestions::open(self, run, partner)?;
-        questions.cost_at_most()?;
-        questions.user = user;
+        let mut purchase = Purchase::open(self, run, partner)?;
+        let counts = purchase.pay(user).map_err(|cause| match purchase.charged {
+            Budget::ZERO => cause,
+            charged => cause.within(format!("after rho {} was charged for the event", charged.rho)),
+        })?;
         let mut report = EventReport {
             day: self.day,
             ordinary_day: self.ordinary_day,
             hours: [self.hours.start, self.hours.end],
             districts: self.districts.clone(),
             counts: if self.is_weighted { "adults" } else { "customers" },
+            has_outage: counts.has_outage,
+            answers: counts.answers.clone(),
+            charged: purchase.charged,
+            left_out: purchase.left_out,
             ..EventReport::default()
         };
-        match (report.measure(&mut questions), questions.charged) {
-            (Ok(()), charged) => Ok(EventReport { charged, answers: questions.answers, ..report }),
-            (Err(cause), Budget::ZERO) => Err(cause),
-            (Err(cause), charged) => Err(cause.within(format!(
-                "after rho {} was charged for the event's first answers",
-                charged.rho
-            ))),
-        }
+        report.estimate(self, counts, run.policy);
+        Ok(report)
     }
 }
 
 impl EventReport {
-    fn measure(&mut self, questions: &mut EventQuestions<'_>) -> Result<()> {
-        let (event, policy) = (questions.request, questions.policy);
-        let (hours, around, floor) =
-            (event.each_hour(), event.hours_around(), f64::from(policy.floor.people()));
-        let Some(weights) = questions.weights()? else { return Ok(()) };
-        let everybody = questions.excess(None, &hours, event.within)?.complete(event)?.remove("");
-        self.has_outage = questions.has_outage;
-        let Some(seen) = everybody.and_then(|people| Seen::new(people, weights, floor)) else {
-            return Ok(());
-        };
-        self.seen = Some(seen.people());
-        let mut active = questions.excess(Some(HOURS), &hours, event.within)?.complete(event)?;
-        let Some(at_venue) = seen.sightings(&active, hours.len()) else { return Ok(()) };
-        let Some((usual, mut active_anywhere)) = ordinary_use(questions)? else { return Ok(()) };
-        let Some(crowd) = Crowd::new(seen, at_venue, &usual) else { return Ok(()) };
-
-        // An attendance that was paid for is told, even if the budget or the customer record allows nothing more.
-        let mut left_out = |name: &str, cause: Error| {
-            let why = if cause.is_for_clients() { cause.what() } else { cause.code().as_str() };
-            self.left_out.push(format!("{name} are left out: {why}"));
-        };
-        let homes = questions.excess(Some(HOMES), &hours, event.within).map(|excess| excess.groups);
-        let crowd = crowd
-            .with_origins(homes.map_err(|cause| left_out("origins", cause)).unwrap_or_default());
-        (self.seen, self.attendance) = (Some(crowd.seen()), Some(crowd.attendance()));
-        self.origins = crowd.origins();
-        let coarser = event.coarser();
-        if !around.is_empty() {
-            let within = network_accuracy(usual.customers, coarser);
-            let asked = questions.excess(Some(HOURS), &around, coarser).and_then(|more| {
-                active.extend(more.groups);
-                questions.network(Some(HOURS), &around, within)
-            });
-            match asked {
-                Ok(more) => active_anywhere.extend(more),
-                Err(cause) => left_out("the hours before and after", cause),
+    /// Fills in the figures, as far as there is a crowd to describe.
+    fn estimate(&mut self, event: &EventRequest, counts: EventCounts, policy: &Policy) {
+        let floor = f64::from(policy.floor.people());
+        let seen = counts
+            .seen
+            .zip(counts.weights)
+            .and_then(|(people, weights)| Seen::new(people, weights, floor));
+        self.seen = seen.as_ref().map(Seen::people);
+        let Some((seen, customers)) = seen.zip(counts.customers) else { return };
+        let (mut at_venue, mut anywhere) = (0.0, 0.0);
+        for hour in event.hours.clone().map(clock) {
+            if let Some((crowd, network)) =
+                counts.by_hour.get(&hour).zip(counts.anywhere_by_hour.get(&hour))
+            {
+                at_venue += crowd.value;
+                anywhere += network.value;
             }
         }
-        let mut detail = |name: &str, by: &str| {
-            let parts = questions
-                .excess(Some(by), &hours, coarser)
-                .map(|excess| crowd.parts(&excess.groups));
-            parts.map_err(|cause| left_out(name, cause)).unwrap_or_default()
-        };
+        let mut crowd = Crowd::new(seen, customers, at_venue / anywhere).with_origins(counts.homes);
+        if let Some(counted_at_home) = &counts.counted_at_home {
+            crowd = crowd.with_neighbours(counted_at_home);
+        }
+        let attendance = crowd.attendance();
+        (self.seen, self.attendance, self.origins) =
+            (Some(crowd.seen()), Some(attendance), crowd.origins());
         if event.has_profile {
-            (self.ages, self.genders) = (detail("ages", AGES), detail("genders", GENDERS));
+            (self.ages, self.genders) = (crowd.parts(&counts.ages), crowd.parts(&counts.genders));
         }
-        for label in hours.into_iter().chain(around).map(clock) {
-            let Some(anywhere) = active_anywhere.get(&label) else { continue };
-            let people = active.get(&label).and_then(|phones| crowd.in_hour(*phones, *anywhere));
-            self.crowd_by_hour.insert(label, people);
+        // Hours can be compared only if one of the event's own has a figure.
+        for (hour, network) in counts.anywhere_by_hour.into_iter().filter(|_| at_venue > 0.0) {
+            let people =
+                counts.by_hour.get(&hour).and_then(|phones| crowd.in_hour(*phones, network));
+            self.crowd_by_hour.insert(hour, people);
         }
-        self.build_up = crowd.active_phones(&active);
+        self.build_up = crowd.active_phones(&counts.by_hour);
+        // The figures of format 7 stay as they were.
+        if counts.counted_at_home.is_some() {
+            self.reconcile(event, attendance, floor);
+        }
         let name = |code: &String| {
             Some((code.clone(), policy.geography.label_of(Level::Lad, code)?.to_owned()))
         };
         self.names = self.origins.keys().filter_map(name).collect();
-        Ok(())
+    }
+
+    /// Gives the crowd one size in all its parts.
+    fn reconcile(&mut self, event: &EventRequest, attendance: Ratio, floor: f64) {
+        let (has_all_ages, has_both_genders) =
+            (self.ages.len() == AGES.len(), self.genders.len() >= 2);
+        for (parts, are_all) in [
+            (&mut self.origins, false),
+            (&mut self.ages, has_all_ages),
+            (&mut self.genders, has_both_genders),
+        ] {
+            fit_to(parts, attendance, are_all);
+            parts.retain(|_, people| people.lo >= floor);
+        }
+        // The request says that the crowd was there throughout, so only a clear difference is one.
+        for hour in event.hours.clone().map(clock) {
+            let people = self.crowd_by_hour.entry(hour).or_default();
+            if people.is_none_or(|people| (people.lo..=people.hi).contains(&attendance.value)) {
+                *people = Some(attendance);
+            }
+        }
+        for people in self.crowd_by_hour.values_mut().flatten() {
+            if (people.lo..=people.value).contains(&attendance.value) {
+                people.value = attendance.value;
+            }
+        }
     }
 
     /// The report for a terminal.
@@ -200,24 +209,4 @@ fn line(label: &str, people: Ratio) -> String {
     let [value, low, high] =
         [people.value, people.lo, people.hi].map(|it| pages::report::thousands(it as i64));
     format!("{label:<32}{value:>9}  ({low} to {high})")
-}
-
-/// How all phones were seen in the event's hours of the ordinary day, and in each of them; none if any of it is hidden.
-fn ordinary_use(questions: &mut EventQuestions<'_>) -> Result<Option<(OrdinaryUse, Groups)>> {
-    let event = questions.request;
-    let Some(customers) = questions.network(None, &[], event.coarser())?.remove("") else {
-        return Ok(None);
-    };
-    let within = network_accuracy(customers, event.within);
-    let people = questions.network(None, &event.each_hour(), within)?.remove("");
-    let by_hour = questions.network(Some(HOURS), &event.each_hour(), within)?;
-    let hours = event.hours.end - event.hours.start;
-    let seen = people.and_then(|people| sightings(people, &by_hour, event.hours.len()));
-    Ok(seen.map(|sightings| (OrdinaryUse { hours, customers, sightings }, by_hour)))
-}
-
-fn network_accuracy(customers: Ratio, finest: Within) -> Within {
-    let enough =
-        Within::all().filter(|step| f64::from(step.people()) * NETWORK_PARTS <= customers.value);
-    enough.fold(finest, Within::max)
 }

@@ -6,18 +6,12 @@ use std::ops::Range;
 use error::{Code, Error, Result};
 use jiff::ToSpan;
 use jiff::civil::{Date, Weekday};
+use planning::plan::crowd::REACH_M;
 use planning::policy::Within;
 use publication::View;
 use reference::{Atlas, Geography, Point};
 use vault::Vault;
 use vault::instance::Instance;
-
-/// 2 km: the masts that serve a crowd stand within this distance of it.
-const REACH_M: f64 = 2_000.0;
-
-/// The build-up begins so many hours before the event, and ends so many after it.
-const HOURS_BEFORE: u8 = 3;
-const HOURS_AFTER: u8 = 2;
 
 /// An event.
 #[derive(Clone, Debug)]
@@ -51,15 +45,7 @@ impl EventRequest {
         self.hours.clone().collect()
     }
 
-    /// The hours of the same day in which the crowd comes and goes.
-    pub(super) fn hours_around(&self) -> Vec<u8> {
-        let Range { start, end } = self.hours;
-        (start.saturating_sub(HOURS_BEFORE)..start)
-            .chain(end..(end + HOURS_AFTER).min(24))
-            .collect()
-    }
-
-    /// The accuracy of everything but attendance and origins, at a quarter of the price or less.
+    /// The accuracy that format 7 gave everything but attendance and origins.
     pub(super) fn coarser(&self) -> Within {
         coarser(self.within)
     }

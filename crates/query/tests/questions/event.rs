@@ -92,9 +92,35 @@ fn an_answer_that_was_stored_while_its_day_was_withheld_is_not_taken_for_an_empt
         assert_eq!(session.answer(&session.decide(AT_VENUE).unwrap()).unwrap().paid[0].shown, 0);
     });
     load(&world, ORDINARY_DAY, true);
-    let refusal = report(&operator, &request()).unwrap_err();
-    assert!(
-        refusal.to_string().contains("on 2026-10-05 is withheld and may be large"),
-        "{refusal}"
-    );
+    let report = report(&operator, &request()).unwrap();
+    assert!(report["seen"].is_null() && report["attendance"].is_null(), "{report}");
+}
+
+#[test]
+fn an_event_is_one_charge_of_about_five_counts_and_serves_every_lesser_request() {
+    let (world, operator) = listed_between();
+    load(&world, ORDINARY_DAY, true);
+    let price = request().cost_at_most(&operator.run(), &partner()).unwrap();
+    assert!(price.rho.nano() <= 1_020_000, "{price:?}");
+    assert_eq!(request().ask(&operator.run(), &partner(), None).unwrap().charged, price);
+    load(&world, "2026-10-13", false);
+    let mut lesser = request();
+    (lesser.within, lesser.has_profile) = (500.try_into().unwrap(), false);
+    for request in [request(), lesser] {
+        report(&operator, &request).unwrap();
+    }
+    assert_eq!(operator.run().history().unwrap().charges().len(), 1);
+}
+
+#[test]
+fn an_event_whose_questions_are_stored_stays_free() {
+    let (world, operator) = listed_between();
+    load(&world, ORDINARY_DAY, true);
+    operator.in_session(|session| {
+        session.planner.within = Some(request().within);
+        for day in [ORDINARY_DAY, "2026-10-12"] {
+            session.answer(&session.decide(&AT_VENUE.replace(ORDINARY_DAY, day)).unwrap()).unwrap();
+        }
+    });
+    assert_eq!(request().ask(&operator.run(), &partner(), None).unwrap().charged.rho.nano(), 0);
 }

@@ -430,3 +430,24 @@ fn the_replay_notices_more_than_one_person() {
     let [all, fewer] = [&WORLDS.whole, &fewer].map(|it| run(&plan, it, &|_| Some(0)).1);
     assert!(paid(plan.cost().unwrap().rho, &all, &fewer) > 2.0);
 }
+
+#[test]
+fn no_person_pays_more_for_an_event_than_is_charged() {
+    use planning::plan::crowd::{Gathering, Terms};
+    use publication::dimension::{Codes, Dimension};
+
+    let Worlds { whole, policy, .. } = &*WORLDS;
+    let codes =
+        Codes::new(&whole.geography, &whole.sites, &policy.coverage).for_questions(whole.period);
+    let count = Budget { rho: "0.02".parse().unwrap(), delta: "1e-12".parse().unwrap() };
+    let terms = Terms { count, floor: policy.floor, policy_hash: "", has_profile: true };
+    // With one day nothing cancels, so the person who is everywhere is in every table.
+    let shares = [1, 2].map(|days| {
+        let days: BTreeSet<_> = whole.period.days().take(days).collect();
+        let districts = codes.list(Dimension::PresentIn).labels().iter().cloned().collect();
+        let event =
+            Gathering { districts, hours: 12..15, ordinary_day: *days.first().unwrap(), days };
+        check("event", &event.plan(whole, &codes, &terms).unwrap()).1
+    });
+    assert!(shares[0] > 0.6 && shares[1] > 0.3, "nothing was tested: {shares:?}");
+}
