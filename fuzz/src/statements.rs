@@ -87,6 +87,8 @@ mod split {
     pub mod around;
     mod interval_bounds;
     pub mod order;
+    mod outer_days;
+    mod selects;
     pub mod statements;
 
     pub use crate::parse::tokens::pieces;

@@ -3,6 +3,8 @@
 //! Nothing here reads a person's rows.
 
 #[doc(hidden)]
+pub mod forecast;
+#[doc(hidden)]
 pub mod measured_zones;
 #[doc(hidden)]
 pub mod partner;

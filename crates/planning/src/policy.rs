@@ -15,7 +15,6 @@ mod exact;
 mod explain;
 mod file;
 mod fit;
-mod forecast;
 mod lines;
 mod lists;
 mod margins;
@@ -46,6 +45,7 @@ use publication::dimension::{Codes, Dimension};
 use publication::{Period, Publication, View};
 use reference::{Geography, OwnZone, SiteList};
 
+pub use crate::forecast::census::{Expected, Forecast, ForecastBasis, chance};
 use crate::plan::{BiasAtMost, Family, Marginal, PrivatePlan};
 use crate::product::{self, Product};
 pub use allocation::{Facts, Known, Shown, Size};
@@ -60,7 +60,6 @@ use error::{Error, Result, io_error};
 pub use event_venue::EventVenue;
 pub use explain::{at, explain, times};
 pub use fit::Fitted;
-pub use forecast::{Expected, Forecast, ForecastBasis, chance};
 pub use lines::{Line, figures, lines};
 pub use names::name_levels;
 #[doc(hidden)]

@@ -194,7 +194,7 @@ declare! {
     /// A registered private view: rows that depend on one person's records alone.
     View: OfView {
         /// One row a person: home and attributes of the customer record.
-        Subscriber = 0, "subscriber", view(Reads::People, 1, &[Bin(D::GenderPlus)]).in_sql(
+        Subscriber = 0, "subscriber", view(Reads::People, 1, &[]).in_sql(
             "one row per person, with attributes and home location from the customer file",
             &const { [
                 PERSON,
@@ -206,6 +206,7 @@ declare! {
                 bin(D::Region, "of the home"),
                 bin(D::Lad, "of the home"),
                 ("id", Holds::Person, "an alias of subscriber_id"),
+                bin(D::GenderPlus, "F+ or M+, as in releases: each person of gender X is in one of the two. Use it beside a total"),
             ] });
         /// One row for each visit of a person to a site.
         Visit = 2, "visit", view(Reads::Web, VISITS, &[]).in_sql(

@@ -86,7 +86,7 @@ impl Rows {
         let (question, layout) = (&asked.question, &asked.layout);
         if asked.adds_months {
             self.months.outputs.clone_from(&asked.outputs);
-            let is_of_one = |at: &usize| matches!(&asked.outputs[*at], Output::Answer(it) if !it.adds_over_months());
+            let is_of_one = |at: &usize| matches!(&asked.outputs[*at], Output::Answer(it) if !it.adds_over_months() && !asked.adds_days);
             self.months.of_one_month.extend(answered_in(&asked.outputs).filter(is_of_one));
         }
         for &(number, factor) in &asked.factors {

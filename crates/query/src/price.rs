@@ -7,7 +7,6 @@
 //! refused. Source: privacy model §8 (canonical), §9 (sets).
 
 pub(crate) mod explain;
-pub(crate) mod forecast;
 pub(crate) mod priced_question;
 
 use std::collections::{BTreeMap, BTreeSet};

@@ -46,18 +46,20 @@ pub use self::estimated::{Estimated, measures};
 pub use self::estimates::{PublicFacts, Readable};
 use self::free_table::{Contents, Reader, levels_of};
 pub use self::free_table::{FreeTable, PeriodSources, Slice, TableMonth};
-pub use self::newest::{NewestTable, counts_its_whole_view};
+pub use self::newest::counts_its_whole_view;
 pub use self::outlook::{Outlook, Prospect, outlook};
 use self::part::{Part, PartsByProduct, share_days};
 pub use self::table::{Table, Wanted};
 pub use self::twin::TwinTable;
 use crate::error::Result;
 use crate::parse::district_alias::with_districts;
+use crate::parse::tokens::{Text, tokens};
 use crate::schema::dim_area::Placed;
 use crate::schema::fixed_table::Fixed;
 use crate::schema::table_description::{Described, ESTIMATES, RELEASED};
 use crate::schema::table_providers::View;
 use crate::schema::view;
+use datafusion::sql::sqlparser::tokenizer::Token;
 
 /// The suffix of the table that also contains superseded releases.
 const WHOLE: &str = "_all";
@@ -395,19 +397,18 @@ impl Released {
         if !estimates.is_empty() && !sql.to_ascii_lowercase().contains(RELEASED) {
             return self.notices_behind(estimates.iter().map(|table| table.measure));
         }
-        // `daily_presence` does not name `presence`.
-        let is_named =
-            |it: &&String| sql.match_indices(*it).any(|(at, _)| !sql[..at].ends_with('_'));
-        let named = self.published.keys().filter(is_named);
-        named.flat_map(|it| self.warnings(it, sql)).chain(self.gone_in(sql)).collect()
+        let named = self.published.keys().filter(|product| reads_product(sql, product));
+        named
+            .flat_map(|it| self.warnings(it, sql))
+            .chain(self.gone(|product| reads_product(sql, product)))
+            .collect()
     }
 
-    /// The notices about products that a text names, and whose tables went with their last release.
-    pub(super) fn gone_in(&self, text: &str) -> Vec<String> {
+    /// The notices about the named products whose tables went with their last release.
+    pub(super) fn gone(&self, is_named: impl Fn(&str) -> bool) -> Vec<String> {
         let is_gone =
             |product: &str| self.is_open(product) && !self.published.contains_key(product);
-        let named =
-            self.notices.iter().filter(|it| is_gone(&it.product) && text.contains(&it.product));
+        let named = self.notices.iter().filter(|it| is_gone(&it.product) && is_named(&it.product));
         named.map(ToString::to_string).collect()
     }
 
@@ -625,6 +626,23 @@ impl Described {
     pub fn is_released(&self) -> bool {
         [RELEASED, ESTIMATES].contains(&self.schema)
     }
+}
+
+/// Whether a table of a product stands where a statement names its tables. A column or an alias of that name is none.
+fn reads_product(sql: &str, product: &str) -> bool {
+    // Most statements need not be read twice.
+    let Some(all) = sql.to_ascii_lowercase().contains(product).then(|| tokens(sql)).flatten()
+    else {
+        return false;
+    };
+    let text = Text { sql, all: &all, levels: &reference::Levels::default() };
+    (1..all.len()).filter(|at| text.name(*at).is_some_and(|name| product_of(&name) == product)).any(
+        |at| match text.token(at - 1) {
+            Token::Period => text.name(at.saturating_sub(2)).as_deref() == Some(RELEASED),
+            Token::Comma | Token::LParen => text.clause(at - 1) == "FROM",
+            _ => ["FROM", "JOIN", "ONLY", "TABLE", "COPY"].contains(&text.word(at - 1).as_str()),
+        },
+    )
 }
 
 #[cfg(test)]

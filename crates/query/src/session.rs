@@ -8,13 +8,16 @@
 
 mod accuracy;
 pub(crate) mod answer_text;
+mod coarser;
 mod estimates;
 mod format_3;
 mod markings;
 pub(crate) mod planner;
 mod quote;
+mod released_answers;
 mod repeats;
 mod weighted;
+mod worth_paying;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
@@ -124,6 +127,7 @@ impl<'run> QuerySession<'run> {
         let catalog = cache.catalog(run, context, database, &partner)?;
         let context = Arc::clone(&catalog.context);
         let mut planner = Planner::new(run.policy, database, catalog, period)?;
+        planner.agreed = partner.months;
         planner.clock = Some((run.clock, &run.instance.config.timezone));
         Ok(Self { run, context, partner, fresh: false, weighted: false, ranges: false, planner })
     }
@@ -334,6 +338,18 @@ impl<'run> QuerySession<'run> {
                 );
                 remarks.extend(planned.about.iter().cloned());
             }
+        }
+        match self.check_worth_paying(decision) {
+            Err(refusal) => {
+                text += &format!(
+                    "refused: {}\n  {}\n",
+                    refusal.what(),
+                    refusal.to_json()["error"]["do"].as_str().unwrap_or_default()
+                );
+            }
+            Ok(()) if decision.paid_questions().any(worth_paying::may_hide_a_gender) => remarks
+                .push(format!("{}; {}", worth_paying::HIDES_A_GENDER, worth_paying::GENDER_PLUS)),
+            Ok(()) => {}
         }
         for remark in remarks {
             if !text.contains(&remark) {
@@ -666,7 +682,7 @@ impl QuerySession<'_> {
 type Anew = BTreeMap<[u8; 32], Publication>;
 
 /// The error for a question whose count stopped; it is the same for every cause.
-fn unanswered(charged: Budget) -> Error {
+pub(crate) fn unanswered(charged: Budget) -> Error {
     let charged = match charged {
         Budget::ZERO => "nothing was charged",
         _ => "it was charged once and is free from now on",

@@ -6,12 +6,15 @@
 mod around;
 mod interval_bounds;
 mod order;
+mod outer_days;
 mod questions;
+mod selects;
 mod statements;
 
 pub use crate::parse::tokens::{pieces, quoted, tokens};
 pub use around::{Around, Question};
 #[doc(hidden)]
 pub use order::with_hidden_last;
+pub(crate) use outer_days::with_outer_days;
 pub(crate) use questions::{slot, split};
 pub use statements::{question_in, statements};

@@ -52,8 +52,10 @@ pub fn dry_run(session: &QuerySession<'_>, sql: &str) -> Result<Reply> {
     let decision = session.decide(sql)?;
     let explained = session.explain(&decision)?;
     let cost = session.cost(&decision)?;
+    let refusal = session.affords(std::slice::from_ref(&decision)).err();
     let value = json!({
         "plan": explained,
+        "refused": refusal.as_ref().map(|refusal| refusal.code().as_str()),
         "rho": cost.whole.rho.to_string(),
         "delta": cost.whole.delta.to_string(),
         "rho_due": cost.due.rho.to_string(),
@@ -61,6 +63,12 @@ pub fn dry_run(session: &QuerySession<'_>, sql: &str) -> Result<Reply> {
     });
     let due = if decision.is_free() {
         "nothing is charged".to_owned()
+    } else if let Some(refusal) = refusal {
+        format!(
+            "it would be refused ({}), and cost nothing: {}",
+            refusal.code().as_str(),
+            refusal.what()
+        )
     } else if cost.due == Budget::ZERO {
         "asked before: nothing would be charged".to_owned()
     } else {

@@ -5,7 +5,7 @@ use std::fmt::Write;
 use privacy::Budget;
 use publication::Publication;
 
-use super::forecast::{self, Expected, Forecast};
+use crate::forecast::census::{self, Expected, Forecast};
 use crate::plan::{Family, Mechanism, PrivatePlan, coarse_totals};
 use error::Result;
 
@@ -68,14 +68,14 @@ pub fn lines(
     expected: Option<&Expected<'_>>,
 ) -> Result<Vec<Line>> {
     let by_release =
-        |name: &str, mechanism: &Mechanism| forecast::by_release(name, mechanism, earlier?);
+        |name: &str, mechanism: &Mechanism| census::by_release(name, mechanism, earlier?);
     let tables = plan.marginals().map(|(family, it)| {
         // A table that repeats another has its noise.
         let original = family.bias_spent().and_then(|_| family.original_of(it, &plan.codes));
         let mechanism =
             plan.mechanism(family, original.map_or(it, |of| &family.marginals[of.table]))?;
         let forecast = by_release(&it.name, &mechanism)
-            .or_else(|| forecast::by_census(plan, (family, it), &mechanism, expected?))
+            .or_else(|| census::by_census(plan, (family, it), &mechanism, expected?))
             .filter(|_| !mechanism.awaits_weights());
         let cells = plan.cells(family, it);
         Ok(drawn(&it.name, cells, it.gate_cost(), mechanism, forecast))

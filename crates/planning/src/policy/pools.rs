@@ -8,7 +8,6 @@
 //! first ring ends at 3 km with 2,300, and has two pools if they divide evenly; the rest is `others over 3 km`.
 //! Reads published figures and public lists. Proof: ../plan/pools.md.
 
-mod gravity;
 #[cfg(test)]
 mod tests;
 
@@ -21,8 +20,8 @@ use reference::{Geography, Level};
 
 use super::ProductPolicy;
 use super::margins::float;
+use crate::forecast::pairs::{EarlierTable, Pairs};
 use crate::plan::PrivatePlan;
-use gravity::Gravity;
 
 /// A single pair is expected so many standard deviations above the floor; its threshold has seven or eight.
 const SINGLE_SIGMAS: f64 = 9.0;
@@ -111,8 +110,20 @@ pub(super) fn pooled(
                 single: floor + SINGLE_SIGMAS * sigma * (cells / 2.0).max(1.0).sqrt().sqrt(),
                 pool: floor + POOL_SIGMAS * sigma * cells.sqrt(),
             };
-            let gravity = Gravity::new(plan.view, &table.name, &pools, basis, cells);
-            pools = Arc::new(choose(&pools, |place| gravity.partners_of(place), least));
+            let earlier = basis.earlier.as_ref().and_then(|(release, its_pools)| {
+                let same =
+                    its_pools.tables.get(&table.name).filter(|old| have_same_places(old, &pools));
+                EarlierTable::read(release, &table.name, same?)
+            });
+            let pairs = Pairs::new(
+                plan.view,
+                &pools,
+                basis.residents.as_ref(),
+                basis.visitors.as_ref(),
+                earlier,
+                cells,
+            );
+            pools = Arc::new(choose(&pools, |place| pairs.partners_of(place), least));
         }
         all.tables.insert(table.name.clone(), pools);
     }

@@ -7,6 +7,7 @@ use datafusion::common::ScalarValue;
 use datafusion::logical_expr::expr::{AggregateFunction, AggregateFunctionParams};
 use datafusion::logical_expr::{BinaryExpr, Case, Expr, Operator, lit};
 use privacy::Percent;
+use publication::dimension::Dimension;
 use publication::{Measure, View};
 
 use super::predicate::{bare, is_null};
@@ -18,6 +19,7 @@ use crate::error::{Error, Result};
 use crate::refusal::rule::aggregate::RULE;
 use crate::refusal::rule::{join, set_operation};
 use crate::refusal::{mark, refuse};
+use crate::schema::bins::Coded;
 use crate::schema::view::{self, Meaning};
 
 /// An aggregate call over the columns of a relation, which may have placeholders.
@@ -99,6 +101,22 @@ impl<'plan> Written<'plan> {
     /// Whether it is `COUNT(DISTINCT …)` of one value.
     pub fn counts_distinct(&self) -> bool {
         self.name() == "count" && self.call.params.distinct && self.call.params.args.len() == 1
+    }
+
+    /// Turns `COUNT(DISTINCT (subscriber_id, day))` into a count of people, and returns the day.
+    pub fn take_day(&mut self, relation: &Relation) -> Option<Expr> {
+        let Expr::ScalarFunction(pair) = &self.argument else { return None };
+        let find = |leaf| {
+            pair.args
+                .iter()
+                .find(|part| relation.column(part).is_some_and(|(_, found)| found == leaf))
+                .cloned()
+        };
+        let (person, day) = (find(Leaf::Person)?, find(Leaf::Bins(Coded::plain(Dimension::Day)))?);
+        (self.counts_distinct() && pair.name() == "struct" && pair.args.len() == 2).then(|| {
+            self.argument = person;
+            day
+        })
     }
 
     /// What it asks for of the rows of a relation, and its conditions.

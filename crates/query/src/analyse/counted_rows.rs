@@ -21,6 +21,7 @@ use super::relation::{Leaf, Relation};
 use crate::analyse::own_zones;
 use crate::analyse::statement_inputs::Asking;
 use crate::error::{Error, Result};
+use crate::parse::tokens::WEEKDAY;
 use crate::refusal::rule::{computation, identity, join, size};
 use crate::refusal::uncarry;
 use crate::schema::bins::Filters;
@@ -335,9 +336,6 @@ fn two_views(
     let names = names.collect::<Vec<_>>().join("` and `");
     join::not_allowed(&format!("{what} rows of two views: `{names}`"), asking.sql)
 }
-
-/// What `date_part` and `to_char` call the day of the week.
-const WEEKDAY: [&str; 6] = ["dow", "isodow", "day", "dy", "d", "id"];
 
 /// Whether a condition reads more of `day` than its day of the week.
 pub fn names_days(condition: &Public) -> bool {

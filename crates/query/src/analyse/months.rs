@@ -8,6 +8,8 @@ use publication::amounts::TOTAL;
 use publication::dimension::Dimension;
 
 use super::expression::{Public, common};
+use super::predicate::is_null;
+use super::relation::Relation;
 use crate::analyse::counted_rows::names_days;
 use crate::analyse::counted_rows::{Counted, Rows};
 use crate::analyse::group_by::Groups;
@@ -30,6 +32,7 @@ pub struct Months {
 /// Some numbers of an aggregate, as far as their months depend on them.
 pub struct MonthsRequest<'own> {
     pub counted: &'own Counted,
+    pub relation: &'own Relation,
     pub groups: &'own Groups,
     /// Whether they are all sums or averages of rows.
     pub are_sums: bool,
@@ -42,7 +45,7 @@ pub struct MonthsRequest<'own> {
 /// # Errors
 /// `Q13` if most groups, or a cohort, would count a person across months.
 pub fn asked(request: &MonthsRequest<'_>, asking: &Asking<'_>) -> Result<Months> {
-    let MonthsRequest { counted, groups, are_sums, otherwise } = *request;
+    let MonthsRequest { counted, relation, groups, are_sums, otherwise } = *request;
     let mut days = named(&counted.rows, asking)?;
     let mut of_neighbours = BTreeSet::new();
     if let (Some(first), Some(last)) = (days.first(), days.last()) {
@@ -55,6 +58,10 @@ pub fn asked(request: &MonthsRequest<'_>, asking: &Asking<'_>) -> Result<Months>
         days.extend(named(rows, asking)?);
     }
     of_neighbours.extend(days.iter().map(|it| Period::of(*it)));
+    let mut otherwise = otherwise.clone();
+    if days.is_empty() {
+        otherwise.extend(of_outer_query(relation, &counted.rows, asking)?);
+    }
     let is_named = !days.is_empty() || !otherwise.is_empty() && !counted.rows.nothing;
     let is_by_period = |it: &Public| it.column().is_none() && names_days(it);
     if days.is_empty() && is_named {
@@ -63,8 +70,12 @@ pub fn asked(request: &MonthsRequest<'_>, asking: &Asking<'_>) -> Result<Months>
         if days.is_empty() {
             days = otherwise.iter().map(|it| it.first_day()).collect();
         }
-    } else if !is_named && asking.period.is_none() && groups.keys.iter().any(is_by_period) {
+    } else if !is_named
+        && asking.period.is_none()
+        && (relation.outer_days.is_some() || groups.keys.iter().any(is_by_period))
+    {
         days = loaded(&counted.rows, asking);
+        days.retain(|day| asking.is_agreed(Period::of(*day)));
     }
     let all: BTreeSet<Period> = days.iter().map(|it| Period::of(*it)).collect();
     let (Some(first), Some(last), 2..) = (days.first(), days.last(), all.len()) else {
@@ -83,6 +94,32 @@ pub fn asked(request: &MonthsRequest<'_>, asking: &Asking<'_>) -> Result<Months>
         }
         _ => Ok(Months { all, of_neighbours, are_added }),
     }
+}
+
+/// The months of the days that the query around an aggregate selects; all that are agreed where that is not known.
+fn of_outer_query(
+    relation: &Relation,
+    rows: &Rows,
+    asking: &Asking<'_>,
+) -> Result<BTreeSet<Period>> {
+    let Some(condition) = relation.outer_days.as_ref().filter(|condition| !is_null(condition))
+    else {
+        return Ok(BTreeSet::new());
+    };
+    let mut days = loaded(rows, asking);
+    let public = relation.public(condition, "a condition", asking).ok().filter(names_days);
+    match public.and_then(|public| public.holds(&Filters::new(), asking).ok()) {
+        Some(holds) => {
+            let (filters, _) = holds.into_conditions().ok_or_else(|| {
+                period::outside("each day that the outer query names", &asking.lists.held)
+            })?;
+            days.retain(|day| {
+                filters.get(&Dimension::Day).is_none_or(|named| named.contains(&day.to_string()))
+            });
+        }
+        None => days.retain(|day| asking.is_agreed(Period::of(*day))),
+    }
+    Ok(days.into_iter().map(Period::of).collect())
 }
 
 /// The loaded days that conditions name. Without a loaded one it is the last, so that the question is refused for that month.

@@ -51,6 +51,7 @@ pub struct Parts {
     /// The same once all have been read.
     months_of_undated: BTreeSet<Period>,
     adds_months: bool,
+    adds_days: bool,
     /// The columns that are wanted in another unit, each with its factor.
     factors: Vec<(usize, f64)>,
     /// Whether some groups lie in two months, and so lack their people or medians.
@@ -84,9 +85,12 @@ impl Parts {
     /// `Q03` to `Q13` for what is not on the allow-list.
     pub fn of(aggregate: &Aggregate, asking: &Asking<'_>) -> Result<Self> {
         let mut relation = Relation::read(&aggregate.input, asking)?;
-        let (written, sets) = Groups::written(aggregate, asking)?;
+        let (written, mut sets) = Groups::written(aggregate, asking)?;
         let keys = written.iter().map(|it| relation.resolve(it, asking));
-        let keys = keys.collect::<Result<Vec<_>>>()?;
+        let mut keys = keys.collect::<Result<Vec<_>>>()?;
+        for key in &keys {
+            relation.bound_by_its_list(key);
+        }
         let mut outputs: Vec<Output> = (0..keys.len()).map(Output::Key).collect();
         if aggregate.group_expr.iter().any(|it| matches!(it, Expr::GroupingSet(_))) {
             outputs.push(Output::Grouping((0..keys.len()).collect()));
@@ -99,6 +103,16 @@ impl Parts {
             }
             outputs.push(grouping.map_or(Output::Absent, Output::Grouping));
         }
+        // Person-days are the people of each day, added up. So the day is a further key, which no column shows.
+        if let [(_, call)] = &mut calls[..]
+            && let Some(day) = call.take_day(&relation)
+        {
+            for set in &mut sets {
+                set.insert(keys.len());
+            }
+            keys.push(day);
+        }
+        let adds_days = keys.len() > written.len();
         let facts = Facts::take(&mut calls, &relation, &keys, &sets, asking)?;
         facts.iter().flat_map(Facts::columns).for_each(|at| outputs[at] = Output::Fact);
         let factors = calls.iter().filter_map(|(at, call)| Some((*at, call.factor?))).collect();
@@ -136,9 +150,18 @@ impl Parts {
             }
             _ => Ok(field.data_type().clone()),
         };
-        let key_types = (0..keys.len()).zip(aggregate.schema.fields()).map(key_type);
+        let key_types = (0..written.len()).zip(aggregate.schema.fields()).map(key_type);
         let key_types = key_types.collect::<Result<_>>()?;
-        let mut own = Self { outputs, key_types, facts, factors, ..Self::default() };
+        let mut own = Self {
+            outputs,
+            key_types,
+            facts,
+            factors,
+            adds_days,
+            adds_months: adds_days,
+            ..Self::default()
+        };
+        asking.is_by_day.update(|is_by_day| is_by_day && !adds_days);
         own.add_all(&all, asking)?;
         if own.implied.is_some_and(|month| own.months_of_row.iter().any(|it| *it != month)) {
             // A FILTER has named other months than a number beside it took from the session.
@@ -149,10 +172,22 @@ impl Parts {
         if let Some(facts) = own.facts.as_mut().filter(|_| !all.is_empty()) {
             facts.keep_months(&own.questions.iter().map(|it| it.question.period).collect());
         }
+        own.check_genders(asking)?;
         for (at, answered) in all.into_iter().flat_map(|it| it.answered) {
             own.outputs[at] = Output::Answer(answered);
         }
         Ok(own)
+    }
+
+    /// The guard against subtraction does not know that F lies within F+.
+    fn check_genders(&self, asking: &Asking<'_>) -> Result<()> {
+        let reads = |dimension| self.questions.iter().any(|asked| asked.question.reads(dimension));
+        if reads(Dimension::Gender) && reads(Dimension::GenderPlus) {
+            let found = "F+ minus F would reveal the people of gender X";
+            return Err(grouping::not_registered(found, "gender or gender_plus", asking.sql)
+                .remedy("use one of the two columns"));
+        }
+        Ok(())
     }
 
     fn add_all(&mut self, all: &[Numbers], asking: &Asking<'_>) -> Result<()> {
@@ -188,6 +223,7 @@ impl Parts {
         let are_sums = numbers.answered.iter().all(|(_, it)| it.adds_over_months());
         let request = MonthsRequest {
             counted: &counted,
+            relation: &case.relation,
             groups: &case.groups,
             are_sums,
             otherwise: &self.months_of_undated,
@@ -242,6 +278,7 @@ impl Parts {
                     shares: 1,
                     is_total,
                     adds_months: false,
+                    adds_days: self.adds_days,
                     factors: self.factors.clone(),
                 });
             }

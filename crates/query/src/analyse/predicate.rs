@@ -9,7 +9,7 @@ use std::rc::Rc;
 use arrow::datatypes::DataType;
 use datafusion::common::ScalarValue;
 use datafusion::common::tree_node::{TreeNode, TreeNodeRecursion};
-use datafusion::logical_expr::{BinaryExpr, Cast, Expr, Operator};
+use datafusion::logical_expr::{BinaryExpr, Cast, Expr, Operator, lit};
 use jiff::civil::Date;
 use publication::dimension::Dimension;
 
@@ -139,6 +139,7 @@ impl Reader<'_> {
         let value = match (operator, bins.dimension) {
             _ if is_null(literal) => return Ok(Some(Test::Unknown)),
             (Eq | NotEq, _) => self.bin(&bins, literal)?,
+            (LtEq, Dimension::Day) => self.edge(ended_day(literal).as_ref().unwrap_or(literal))?,
             (_, Dimension::Day) => self.edge(literal)?,
             // The end of the last hour is a valid bound, but not an hour.
             (_, Dimension::Hour) => match self.literal(literal, Dimension::Hour)? {
@@ -306,16 +307,26 @@ pub fn bare(expression: &Expr) -> &Expr {
     }
 }
 
-/// A day written as a date, not as an instant within it.
+/// A day written as a date or, as drivers send a datetime, as its midnight; not as an instant within it.
 fn whole_day(text: &str) -> Option<Date> {
-    text.parse::<Date>().ok().filter(|it| it.to_string() == text)
+    let (date, time) = text.split_at_checked("2026-10-01".len())?;
+    let is_midnight = time.is_empty()
+        || time.starts_with(['T', ' '])
+            && time[1..].chars().all(|letter| "0:.+ Z".contains(letter));
+    date.parse::<Date>().ok().filter(|day| is_midnight && day.to_string() == date)
+}
+
+/// The date of a literal that is the last second of its day, with which programs end a range.
+fn ended_day(literal: &Expr) -> Option<Expr> {
+    let (date, _) = below_casts(literal)?.try_as_str()??.split_once("23:59:59")?;
+    Some(lit(date.strip_suffix(['T', ' '])?))
 }
 
 /// Whether a literal is still a bin after a cast, that is, the cast is to the column's type.
 fn casts_to_bins(cast: &Cast, dimension: Dimension) -> bool {
     let to = cast.field.data_type();
     match dimension {
-        Dimension::Day => *to == DataType::Date32,
+        Dimension::Day => matches!(to, DataType::Date32 | DataType::Timestamp(..)),
         Dimension::Hour => to.is_signed_integer(),
         _ => matches!(to, DataType::Utf8 | DataType::Utf8View),
     }

@@ -39,6 +39,22 @@ pub struct Question {
     pub nothing: bool,
 }
 
+impl Question {
+    /// Whether a group, a condition or a cohort depends on a dimension.
+    pub fn reads(&self, dimension: Dimension) -> bool {
+        let cohorts = &self.selection.cohorts;
+        let mut joints =
+            self.selection.joint.iter().chain(cohorts.iter().flat_map(|cohort| &cohort.joint));
+        self.sets.iter().any(|set| set.contains(&dimension))
+            || self.filters.contains_key(&dimension)
+            || cohorts
+                .iter()
+                .flat_map(|cohort| &cohort.filters)
+                .any(|filter| filter.dimension == dimension)
+            || joints.any(|joint| joint.dimensions().any(|axis| axis == dimension))
+    }
+}
+
 /// A column of the aggregate's output.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Output {
@@ -76,6 +92,8 @@ pub struct Asked {
     pub is_total: bool,
     /// Whether its aggregate adds up the sums of several months.
     pub adds_months: bool,
+    /// Whether it adds up the people of single days in that way, to person-days.
+    pub adds_days: bool,
     /// The columns of its aggregate that are wanted in another unit, each with its factor.
     pub factors: Vec<(usize, f64)>,
 }

@@ -15,7 +15,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use datafusion::common::tree_node::{Transformed, TreeNode};
 use datafusion::common::{Column, DFSchemaRef, TableReference};
-use datafusion::logical_expr::{Distinct, Expr, LogicalPlan, TableScan};
+use datafusion::logical_expr::{BinaryExpr, Distinct, Expr, LogicalPlan, Operator, TableScan, lit};
 use error::Code;
 use publication::amounts::{LENGTH, PersonTotal, TOTAL};
 use publication::{Measure, View};
@@ -27,6 +27,7 @@ use super::predicate::{self, conjuncts};
 use crate::analyse::reaches_people::{people, reaches_rows};
 use crate::analyse::statement_inputs::Asking;
 use crate::error::{Error, Result};
+use crate::parse::tokens::OUTER_DAYS;
 use crate::plan::parameters::has_parameter;
 use crate::refusal::rule::{computation, identity, join, set_operation, subquery};
 use crate::refusal::{carry, uncarry};
@@ -41,6 +42,8 @@ pub struct Relation {
     pub tables: Vec<Table>,
     /// What the rows must satisfy besides being of one person, each with its table's `absent`.
     pub conditions: Vec<(Option<usize>, Expr)>,
+    /// What the query around the aggregate asks of its days. It chooses months, and no rows.
+    pub outer_days: Option<Expr>,
     /// The pairs of tables that are joined on the person, each with the `absent` of that condition.
     links: Vec<(Option<usize>, [usize; 2])>,
     /// The tables below each `DISTINCT` that leaves several rows of a person.
@@ -182,7 +185,11 @@ impl Relation {
     /// Adds a condition that is resolved.
     pub fn require(&mut self, condition: &Expr, asking: &Asking<'_>) {
         for condition in conjuncts(condition) {
-            if !(self.joins(condition) || asking.is_open && has_parameter(condition)) {
+            if let Expr::BinaryExpr(BinaryExpr { left, op: Operator::Or, right }) = condition
+                && **right == lit(OUTER_DAYS).eq(lit(OUTER_DAYS))
+            {
+                self.outer_days = Some(left.as_ref().clone());
+            } else if !(self.joins(condition) || asking.is_open && has_parameter(condition)) {
                 self.conditions.push((self.absent, condition.clone()));
             }
         }

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use datafusion::execution::session_state::SessionState;
+use planning::partner::Months;
 use planning::policy::Within;
 use publication::{Period, View};
 use vault::Snapshot;
@@ -24,6 +25,8 @@ pub struct Asking<'ask> {
     /// Whether the aggregate that is being read is grouped by days, so that its rows show which days it has.
     pub is_by_day: std::cell::Cell<bool>,
     pub period: Option<Period>,
+    /// The months of the caller's agreement; all when absent.
+    pub agreed: Option<Months>,
     /// The operator's local time, for `current_date` and `now()`.
     pub now: jiff::civil::DateTime,
     /// The requested accuracy; the policy's default when absent.
@@ -39,7 +42,14 @@ impl Asking<'_> {
     /// # Errors
     /// `Q13` when the vault contains no month.
     pub fn month(&self) -> Result<Period> {
-        self.period.or(self.lists.held.last().copied()).ok_or_else(period::none_held)
+        let held = &self.lists.held;
+        let newest = held.iter().rfind(|month| self.is_agreed(**month)).or(held.last());
+        self.period.or(newest.copied()).ok_or_else(period::none_held)
+    }
+
+    /// Whether a month may be among those that a statement gets without naming them.
+    pub fn is_agreed(&self, month: Period) -> bool {
+        self.agreed.is_none_or(|months| months.contains(month))
     }
 
     /// The labels of the days of a month that are loaded for a view.

@@ -18,6 +18,12 @@ pub const SETS: [&str; 3] = ["UNION", "INTERSECT", "EXCEPT"];
 pub const CLAUSES: [&str; 10] =
     ["SELECT", "FROM", "WHERE", "GROUP", "HAVING", "WINDOW", "ORDER", "LIMIT", "OFFSET", "VALUES"];
 
+/// What `date_part` and `to_char` call the day of the week.
+pub const WEEKDAY: [&str; 6] = ["dow", "isodow", "day", "dy", "d", "id"];
+
+/// Marks a condition that `split/outer_days.rs` has copied into a question. Compared with itself, it lets every row pass.
+pub const OUTER_DAYS: &str = "days of the outer query";
+
 type Piece = (Token, Range<usize>);
 
 /// The tokens of a statement, each with its byte range.

@@ -51,7 +51,7 @@ impl VisitorMut for Spelled {
         if computes_of_alias(query) {
             return ControlFlow::Break(Unsupported {
                 what: "ORDER BY with an alias from the SELECT list inside an expression",
-                instead: "the name alone, or the expression itself",
+                instead: "the name alone, the expression itself, or another alias",
             });
         }
         // Here its columns come from one side; in PostgreSQL they come from either.

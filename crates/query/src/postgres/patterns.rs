@@ -1,4 +1,4 @@
-//! Rewrites PostgreSQL's forms of pattern matching that the planner lacks: `LIKE ANY`, and `substring` with a pattern.
+//! Rewrites PostgreSQL's forms that the planner lacks: `LIKE ANY`, `substring` with a pattern, and multiples of an interval.
 
 use std::ops::ControlFlow;
 
@@ -14,7 +14,12 @@ const OPERAND_MAX: usize = 100;
 
 /// Rewrites a statement whose columns have their names; what exceeds the limits is left for the planner to refuse.
 pub fn rewrite(statement: &mut Statement) {
-    let _ = walk_mut(statement, &mut Replacing(&|it| like_any(it).or_else(|| substring(it))));
+    let _ = walk_mut(
+        statement,
+        &mut Replacing(&|it| {
+            like_any(it).or_else(|| substring(it)).or_else(|| intervals_later(it))
+        }),
+    );
 }
 
 /// Replaces expressions, the innermost first.
@@ -74,13 +79,46 @@ fn substring(expression: &Expr) -> Option<Expr> {
     {
         return None;
     }
-    let parser = Parser::new(&PostgreSqlDialect {}).try_with_sql("(regexp_match(x, y))[1]");
-    let mut own = parser.ok()?.parse_expr().ok()?;
-    let argument = |it: &Expr| match it {
-        Expr::Identifier(name) if name.value == "x" => Some(expr.as_ref().clone()),
-        Expr::Identifier(_) => Some(pattern.as_ref().clone()),
+    filled("(regexp_match(x, y))[1]", expr, pattern)
+}
+
+/// `day + hour * INTERVAL '1 hour'` becomes a time plus the interval that the text `13 hour` stands for.
+fn intervals_later(expression: &Expr) -> Option<Expr> {
+    let Expr::BinaryOp {
+        left: time,
+        op: sign @ (BinaryOperator::Plus | BinaryOperator::Minus),
+        right,
+    } = expression
+    else {
+        return None;
+    };
+    let product = if let Expr::Nested(inner) = right.as_ref() { inner } else { right };
+    let Expr::BinaryOp { left, op: BinaryOperator::Multiply, right } = product.as_ref() else {
+        return None;
+    };
+    let ((Expr::Interval(step), times) | (times, Expr::Interval(step))) =
+        (left.as_ref(), right.as_ref())
+    else {
+        return None;
+    };
+    let step = step.to_string().replace('\'', "");
+    let [_, length, unit] = step.split_whitespace().collect::<Vec<_>>()[..] else { return None };
+    let length = length.parse::<u32>().ok().filter(|_| unit.chars().all(char::is_alphabetic))?;
+    filled(
+        &format!("(x)::timestamp {sign} (((y) * {length})::text || ' {unit}')::interval"),
+        time,
+        times,
+    )
+}
+
+/// An expression with others in place of its `x` and `y`.
+fn filled(template: &str, first: &Expr, second: &Expr) -> Option<Expr> {
+    let mut filled =
+        Parser::new(&PostgreSqlDialect {}).try_with_sql(template).ok()?.parse_expr().ok()?;
+    let argument = |part: &Expr| match part {
+        Expr::Identifier(name) => Some(if name.value == "x" { first } else { second }.clone()),
         _ => None,
     };
-    let _ = walk_mut(&mut own, &mut Replacing(&argument));
-    Some(own)
+    let _ = walk_mut(&mut filled, &mut Replacing(&argument));
+    Some(filled)
 }

@@ -12,10 +12,10 @@ use privacy::{AmountClass, Budget, OutOfRange, Strata};
 use publication::amounts::{TOTAL, total_of};
 use publication::{Filter, JointFilter};
 
-use super::forecast::{Forecast, half_width};
 use crate::error::{Error, Result};
 use crate::price::priced_question::Planned;
 use crate::schema::view;
+use planning::forecast::{Forecast, half_width};
 
 /// The cost of a question at one accuracy.
 #[derive(Clone, Copy, Debug)]
@@ -85,15 +85,20 @@ fn widest(plan: &PrivatePlan) -> Option<f64> {
 }
 
 /// What a plan is expected to publish at its own price.
-fn expected(plan: &PrivatePlan, forecast: &Forecast) -> Result<String> {
-    let plan = forecast.bounded(plan);
-    Ok(match 100.0 * forecast.shown(&plan)? {
-        ..0.001 => "no group is published".to_owned(),
-        percent => format!(
-            "{percent:.0} % of the groups are published, with people within {:.0}",
-            widest(&plan).unwrap_or_default()
-        ),
-    })
+fn expected(planned: &Planned, forecast: &Forecast) -> Result<String> {
+    if planned.is_expected_empty(forecast)? {
+        return Ok("no group is published".to_owned());
+    }
+    let plan = forecast.bounded(&planned.priced.plan);
+    let share = match 100.0 * forecast.shown(&plan)? {
+        ..1.0 if forecast.is_lower_bound || forecast.doubt() > 1.0 => "an unknown share".to_owned(),
+        ..1.0 => "under 1 %".to_owned(),
+        percent => format!("{percent:.0} %"),
+    };
+    Ok(format!(
+        "{share} of the groups are published, with people within {:.0}",
+        widest(&plan).unwrap_or_default()
+    ))
 }
 
 /// A line of the menu, with aligned columns.
@@ -172,7 +177,7 @@ pub fn text(questions: &[Planned], offers: &Offers<'_>) -> Result<String> {
             continue;
         };
         if let Some(forecast) = &forecast {
-            let _ = writeln!(out, "  expected: {}", expected(plan, forecast)?);
+            let _ = writeln!(out, "  expected: {}", expected(planned, forecast)?);
         }
         let paid_by =
             planned.priced.strata.as_ref().map(|it| format!("; charged only to {}", payers(it)));

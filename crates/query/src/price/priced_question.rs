@@ -2,9 +2,11 @@
 
 use std::sync::OnceLock;
 
+use planning::forecast::{Forecast, PublicFigures};
 use publication::Publication;
 
-use crate::analyse::question::{Asked, Question};
+use crate::analyse::question::{Answered, Asked, Output, Question};
+use crate::error::Result;
 use crate::price::{Priced, Readings};
 
 /// A question of a statement.
@@ -23,4 +25,24 @@ pub struct Planned {
     pub identity: Option<blake3::Hash>,
     /// Its stored answer, once found; it does not change afterwards.
     pub stands: OnceLock<(Publication, Readings)>,
+}
+
+impl Planned {
+    pub fn forecast(&self, figures: &PublicFigures<'_>) -> Forecast {
+        let read = |table: &str| {
+            Some(&self.priced.readings.values().find(|reading| reading.table == table)?.only)
+        };
+        Forecast::of(&self.priced.plan, read, figures)
+    }
+
+    /// The expected people of its largest group, over those that a figure needs at its price.
+    pub fn headroom(&self, forecast: &Forecast) -> Result<f64> {
+        let needs_sum = !self.asked.outputs.contains(&Output::Answer(Answered::People));
+        forecast.headroom(&forecast.bounded(&self.priced.plan), needs_sum)
+    }
+
+    /// The one rule by which a dry run expects no figure, and a question at the default price is refused.
+    pub fn is_expected_empty(&self, forecast: &Forecast) -> Result<bool> {
+        Ok(!forecast.is_lower_bound && forecast.doubt() * self.headroom(forecast)? < 1.0)
+    }
 }

@@ -1,28 +1,20 @@
-//! The tables of each product's newest public release, for what is said about a question before it is charged.
+//! The tables of each product's newest release, public or the partner's own, for what is said about a question before it is charged.
 
 use std::collections::HashMap;
 
 use engine::publish;
 use ledger::disk::Machine;
+use planning::forecast::{PublishedTable, ReadableRelease};
 use planning::product;
 use publication::dimension::Dimension;
 use publication::pools::ReleasePools;
 use publication::product::Properties;
 use publication::scan::{Cells, Column};
-use publication::{Manifest, MarginalRecord, Period, Publication, View};
+use publication::{Manifest, Period, Publication};
 
 use super::Released;
 use super::part::Part;
 use crate::error::Result;
-
-/// One table of a release, as far as the reader may see it.
-pub struct NewestTable {
-    pub view: View,
-    /// The dimensions that it is split by.
-    pub by: Vec<Dimension>,
-    pub record: MarginalRecord,
-    part: Part,
-}
 
 /// Whether a product counts the rows that a question about its view does. Footfall leaves out the stays of residents.
 pub fn counts_its_whole_view(product: &str) -> bool {
@@ -32,16 +24,20 @@ pub fn counts_its_whole_view(product: &str) -> bool {
 impl Released {
     /// The tables with published cells of each readable product: those of `period`, or else of its newest month.
     /// A damaged release is reported to whoever reads it, and blocks no question.
-    pub(crate) fn newest_tables(&self, period: Period) -> Vec<NewestTable> {
+    pub(crate) fn newest_tables(&self, period: Period) -> Vec<PublishedTable> {
         let (month, mut tables) = (period.to_string(), Vec::new());
-        for product in
-            product::all().filter(|it| self.is_open(it.name) && counts_its_whole_view(it.name))
-        {
-            let public = self.months(product.name).filter_map(<[_]>::last).filter(|it| !it.is_own);
-            let Some(newest) = public.max_by_key(|it| (it.period == month, &it.period)) else {
-                continue;
+        for product in product::all().filter(|product| self.is_open(product.name)) {
+            let newest = |is_own: bool| {
+                let releases = self
+                    .months(product.name)
+                    .filter_map(<[_]>::last)
+                    .filter(|release| release.is_own == is_own);
+                self.parts(std::slice::from_ref(
+                    releases.max_by_key(|release| (release.period == month, &release.period))?,
+                ))
+                .ok()
             };
-            for part in self.parts(std::slice::from_ref(newest)).unwrap_or_default() {
+            for part in [false, true].into_iter().filter_map(newest).flatten() {
                 let Ok(pools) = ReleasePools::read(&part.files.folder, &part.files.manifest) else {
                     continue;
                 };
@@ -58,11 +54,11 @@ impl Released {
                         .iter()
                         .find(|it| it.name == name && it.cells_released > 0);
                     if let Some(record) = record.filter(|_| is_plain).cloned() {
-                        tables.push(NewestTable {
+                        tables.push(PublishedTable {
                             view: product.view,
                             by,
                             record,
-                            part: part.clone(),
+                            release: Box::new(part.clone()),
                         });
                     }
                 }
@@ -72,36 +68,34 @@ impl Released {
     }
 }
 
-impl NewestTable {
-    pub fn manifest(&self) -> &Manifest {
-        &self.part.files.manifest
+impl ReadableRelease for Part {
+    fn manifest(&self) -> &Manifest {
+        &self.files.manifest
     }
 
-    /// Whether the reader's agreement leaves out none of its rows.
-    pub const fn is_whole(&self) -> bool {
-        self.part.sight.has_all_cells()
+    fn is_whole(&self) -> bool {
+        self.sight.has_all_cells()
     }
 
-    /// The published values of a column, by the labels of [`Self::by`]; none if the release is damaged.
-    pub fn figures(&self, column: &str) -> HashMap<Vec<String>, f64> {
-        let names = std::iter::once(column).chain(self.by.iter().map(|it| it.name()));
-        let columns: Vec<Column<'_>> = names.map(|it| Column::Named(it.to_owned())).collect();
+    fn figures(&self, table: &str, by: &[Dimension], column: &str) -> HashMap<Vec<String>, f64> {
+        let names = std::iter::once(column).chain(by.iter().map(|key| key.name()));
+        let columns: Vec<Column<'_>> = names.map(|name| Column::Named(name.to_owned())).collect();
         let mut figures = HashMap::new();
-        let scanned =
-            self.part.scan(Some(&self.record.name), Cells::Published, columns, &mut |row| {
-                let labels = row[1..].iter().map(|it| it.unwrap_or_default().to_owned()).collect();
-                figures.extend(row[0].and_then(|it| it.parse().ok()).map(|it: f64| (labels, it)));
-                Ok(())
-            });
+        let scanned = self.scan(Some(table), Cells::Published, columns, &mut |row| {
+            let labels =
+                row[1..].iter().map(|label| label.unwrap_or_default().to_owned()).collect();
+            figures.extend(
+                row[0].and_then(|text| text.parse().ok()).map(|value: f64| (labels, value)),
+            );
+            Ok(())
+        });
         scanned.map(|()| figures).unwrap_or_default()
     }
 
-    /// Its release with all rows; `None` unless the reader may see them all.
-    ///
-    /// # Errors
-    /// A fault when it differs from what was published.
-    pub fn publication(&self) -> Result<Option<Publication>> {
-        let listed = &self.part.listed;
-        self.is_whole().then(|| publish::read(&Machine, &listed.folder, &listed.digest)).transpose()
+    fn publication(&self) -> Result<Option<Publication>> {
+        self.sight
+            .has_all_cells()
+            .then(|| publish::read(&Machine, &self.listed.folder, &self.listed.digest))
+            .transpose()
     }
 }

@@ -7,25 +7,23 @@
 
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::RangeInclusive;
 use std::sync::OnceLock;
 
 use engine::run::Use;
-use error::{Code, Reason};
-use pages::report::thousands;
+use planning::forecast::{Forecast, PublicFigures, Sources, half_width, noise};
 use planning::plan::PrivatePlan;
 use privacy::Rho;
-use publication::{Manifest, Period, Publication, View};
+use publication::{Manifest, Period, View};
 use vault::Vault;
 
 use super::QuerySession;
+use super::released_answers::release_with;
 use crate::analyse::question::Output;
 use crate::answer::float;
 use crate::answer::suppression_notices::beside;
-use crate::error::{Error, Result};
-use crate::price::forecast::{Forecast, PublicFigures, Sources, half_width, noise};
+use crate::error::Result;
 use crate::price::priced_question::Planned;
-use crate::price::{Reading, Readings};
-use crate::released::NewestTable;
 use crate::session::planner::Decision;
 
 /// At a 128th of the usual price a month pays for a thousand counts, and nothing is gained by a lower one.
@@ -42,16 +40,18 @@ const PART_OF_RESERVE: f64 = 1.0 / 128.0;
 /// That limit is doubled up to so many times where it would hide half of the people.
 const DOUBLINGS_MAX: u32 = 1;
 
-/// A question is stopped only if its largest group would be hidden at this many times the expected size.
-const FORECAST_ERROR: f64 = 3.0;
+/// Beyond that, the price is doubled up to so many times until a figure is likely: an empty answer is worth no price at all.
+const DOUBLINGS_FOR_A_FIGURE: u32 = 3;
 
-/// A release stands for a question only if it leaves out no more of the customers, who lack an age or a home.
-const LEFT_OUT_MAX: f64 = 0.01;
+/// Forecasts of small groups are often too high by half. So a figure is likely if its group is expected at twice the size that it needs.
+pub(super) const LIKELY: f64 = 2.0;
 
 impl QuerySession<'_> {
     /// Gives each question that states no accuracy its stored answer, or its price.
     pub(super) fn choose_accuracy(&self, decision: &mut Decision) -> Result<()> {
-        let Some(percent) = self.run.policy.questions.within_percent else { return Ok(()) };
+        if self.run.policy.questions.within_percent.is_none() {
+            return Ok(());
+        }
         let mut months = BTreeMap::new();
         for planned in &mut decision.questions {
             if planned.asked.question.nothing
@@ -66,28 +66,13 @@ impl QuerySession<'_> {
                 Entry::Vacant(new) => new.insert(self.figures(period)?),
             };
             let Some(figures) = figures else { continue };
-            let forecast = Forecast::of(&planned.priced, figures);
-
-            let halvings = self.halvings(
-                planned,
-                &forecast,
-                figures.customers(),
-                f64::from(percent.get()) / 100.0,
-            )?;
-            if let Some(priced) = self.planner.priced_at(planned, None, halvings) {
-                planned.priced = priced;
-            }
-            let threshold = threshold(&forecast.bounded(&planned.priced.plan))?;
-            let is_too_small = FORECAST_ERROR * forecast.largest() < float(threshold);
-            // The census has nobody of an unknown age, home or gender, and so says nothing of them.
-            planned.is_hopeless =
-                is_too_small && forecast.largest() >= 1.0 && !figures.is_lower_bound;
+            let forecast = self.price_by_forecast(planned, figures)?;
             if !self.fresh
                 && self.due(planned)?.is_some()
                 && let Some((release, readings)) = release_with(
                     planned,
                     &figures.tables,
-                    threshold,
+                    threshold(&forecast.bounded(&planned.priced.plan))?,
                     &Vault::open(self.run.instance)?,
                 )?
                 && !self.shows_withheld_site(&planned.priced.plan, &release, &readings)
@@ -96,6 +81,33 @@ impl QuerySession<'_> {
             }
         }
         Ok(())
+    }
+
+    /// Lowers the policy's price to what a question's expected groups need.
+    pub(super) fn price_by_forecast(
+        &self,
+        planned: &mut Planned,
+        figures: &PublicFigures<'_>,
+    ) -> Result<Forecast> {
+        let forecast = planned.forecast(figures);
+        let percent = self
+            .run
+            .policy
+            .questions
+            .within_percent
+            .map_or(0.0, |percent| f64::from(percent.get()));
+        for halvings in
+            self.halvings(planned, &forecast, figures.customers(), percent / 100.0)?.rev()
+        {
+            if let Some(priced) = self.planner.priced_at(planned, None, halvings) {
+                planned.priced = priced;
+            }
+            if forecast.is_lower_bound || planned.headroom(&forecast)? >= LIKELY {
+                break;
+            }
+        }
+        planned.is_hopeless = planned.is_expected_empty(&forecast)?;
+        Ok(forecast)
     }
 
     /// What the caller may know of a month; `None` if nothing says how many customers there are.
@@ -113,7 +125,15 @@ impl QuerySession<'_> {
             };
         let (codes, census) =
             (&self.context.lists_of(period).codes, Vault::open(self.run.instance)?.population()?);
-        Ok(PublicFigures::of(Sources { policy, snapshot, codes, census, tables, answers }))
+        Ok(PublicFigures::of(Sources {
+            people: policy.people,
+            coverage: &policy.coverage,
+            snapshot,
+            codes,
+            census,
+            tables,
+            answers,
+        }))
     }
 
     /// `EXPLAIN PRIVACY` is open to callers who may not read the answers of its month.
@@ -153,14 +173,15 @@ impl QuerySession<'_> {
         Ok(false)
     }
 
-    /// How often the policy's price is halved for a question whose numbers are wanted within a share of their size.
+    /// How often the policy's price is halved for a question whose numbers are wanted within a share of their size: from
+    /// the least that is allowed to the usual.
     fn halvings(
         &self,
         planned: &Planned,
         forecast: &Forecast,
         customers: f64,
         within: f64,
-    ) -> Result<u32> {
+    ) -> Result<RangeInclusive<u32>> {
         let (plan, asked) = (forecast.bounded(&planned.priced.plan), &planned.asked);
         let most = HALVINGS_MAX.saturating_sub(asked.shares.max(1).ilog2());
         let factor = |halvings: u32| f64::from(1_u32 << halvings);
@@ -178,75 +199,10 @@ impl QuerySession<'_> {
         let affordable = (0..=most).find(|it| cost / factor(*it) <= allowed).unwrap_or(most);
         // A saving that hides most people buys nothing: a number is published from four times its error.
         let showing_half = keeping(forecast.relative_error(&plan, 0.5, noise)?, 0.25);
-        Ok(accurate.max(showing_half.clamp(affordable.saturating_sub(DOUBLINGS_MAX), affordable)))
+        let usual =
+            accurate.max(showing_half.clamp(affordable.saturating_sub(DOUBLINGS_MAX), affordable));
+        Ok(affordable.saturating_sub(DOUBLINGS_FOR_A_FIGURE)..=usual)
     }
-
-    /// Refuses an aggregate that would be charged, and is expected to publish no group at its default price.
-    pub(super) fn check_worth_paying(&self, decision: &Decision) -> Result<()> {
-        let questions: Vec<&Planned> = decision.paid_questions().collect();
-        for own in questions.chunk_by(|one, other| one.slot == other.slot) {
-            if own.iter().all(|it| it.is_hopeless) && self.due(own[0])?.is_some() {
-                let least = thousands(threshold(&own[0].priced.plan)?);
-                return Err(Error::policy(Code::Q16, "no group of this question is expected to be published")
-                    .with_reason(Reason::GroupsTooSmall)
-                    .allowed(format!("groups of about {least} people or more"))
-                    .remedy("ask about larger groups or more days, or state an accuracy (quorate.within) to ask anyway; nothing was charged"));
-            }
-        }
-        Ok(())
-    }
-}
-
-/// A release that answers a count of people: it has the same groups, days and exclusions, and shows about as much as a measurement
-/// with this threshold would.
-fn release_with(
-    planned: &Planned,
-    tables: &[NewestTable],
-    threshold: i64,
-    vault: &Vault,
-) -> Result<Option<(Publication, Readings)>> {
-    let (plan, readings) = (&planned.priced.plan, &planned.priced.readings);
-    let ([(family, own)], Some((set, reading))) =
-        (&plan.marginals().collect::<Vec<_>>()[..], readings.first_key_value())
-    else {
-        return Ok(None);
-    };
-    let by = BTreeSet::from_iter(PrivatePlan::dimensions(family, own));
-    // Other products count rows in ways of their own, and a part beside its total must be of the same people.
-    let is_plain = matches!(plan.view, View::Subscriber | View::Visit | View::Stay)
-        && !own.has_amounts()
-        && plan.selection().is_empty()
-        && plan.filters.iter().all(|it| by.contains(&it.dimension))
-        && !planned.asked.outputs.contains(&Output::Absent);
-    let mut left_out =
-        tables.iter().flat_map(|it| &it.manifest().quality).filter_map(|it| it.outside);
-    if !is_plain || left_out.any(|it| it.value > LEFT_OUT_MAX) {
-        return Ok(None);
-    }
-    let is_same = |table: &&NewestTable| {
-        let manifest = table.manifest();
-        table.view == plan.view
-            && manifest.period == plan.period.to_string()
-            && publication::about(&manifest.snapshot) == plan.snapshot
-            && !vault.outdates(manifest)
-            && manifest.coverage == plan.codes.coverage()
-            && table.by.iter().copied().collect::<BTreeSet<_>>() == by
-            && table.record.threshold.try_into().is_ok_and(|it: i64| it <= 2 * threshold)
-    };
-    let Some(table) = tables.iter().filter(is_same).min_by_key(|it| it.record.threshold) else {
-        return Ok(None);
-    };
-    let mut only = reading.only.clone();
-    // The plan's lists are confined to its conditions.
-    for dimension in by {
-        only.entry(dimension)
-            .or_insert_with(|| plan.codes.list(dimension).labels().iter().cloned().collect());
-    }
-    let readings = [(set.clone(), Reading { table: table.record.name.clone(), only })].into();
-    let shows_some = |release: &Publication| {
-        beside((&release.manifest, &release.sheet), &readings, None).shown > 0
-    };
-    Ok(table.publication()?.filter(shows_some).map(|release| (release, readings)))
 }
 
 /// How often the price of a plan was halved for an answer, if that has a default price.
@@ -258,7 +214,7 @@ fn halvings_of(answer: &Manifest, plan: &PrivatePlan) -> Option<u32> {
 }
 
 /// The smallest number that any table of a plan publishes.
-fn threshold(plan: &PrivatePlan) -> Result<i64> {
+pub(super) fn threshold(plan: &PrivatePlan) -> Result<i64> {
     let mut least = u64::MAX;
     for (family, marginal) in plan.marginals() {
         least = least.min(plan.mechanism(family, marginal)?.ordinary().threshold);

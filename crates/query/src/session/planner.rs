@@ -18,6 +18,7 @@ use engine::run::Places;
 use error::{Code, Condition};
 use estimator::tidy::TidyTable;
 use jiff::tz::TimeZone;
+use planning::partner::Months;
 use planning::plan::{Family, Marginal, PrivatePlan};
 use planning::policy::{Policy, Within};
 use publication::dimension::Dimension;
@@ -29,7 +30,7 @@ use crate::analyse::canonical::canonical;
 use crate::analyse::earlier_sites;
 use crate::analyse::expression::Effort;
 use crate::analyse::parts::Parts;
-use crate::analyse::question::{Question, check_loaded};
+use crate::analyse::question::{Asked, Question, check_loaded};
 use crate::analyse::statement_inputs::Asking;
 use crate::answer::free_part::{Named, Work};
 use crate::answer::notices::{NEWEST_MONTH, PUBLISHED_ALREADY, SPLIT_GROUPS};
@@ -47,7 +48,6 @@ use crate::postgres::arithmetic::as_postgresql;
 use crate::postgres::column_names::{Names, headed};
 use crate::postgres::differing_plans::computes;
 use crate::price::explain::{self, Menu, Offer};
-use crate::price::forecast::{Forecast, PublicFigures};
 use crate::price::priced_question::Planned;
 use crate::price::{Priced, price};
 use crate::refusal::remedy;
@@ -57,7 +57,8 @@ use crate::released::{FreeTable, Released, product_of};
 use crate::schema::bins::Lists;
 use crate::schema::table_description::{Described, ESTIMATES, RELEASED};
 use crate::schema::table_providers::fixed_rows;
-use crate::split::{slot, split};
+use crate::split::{slot, split, with_outer_days};
+use planning::forecast::PublicFigures;
 
 /// The most questions of a statement, over all its aggregates.
 const QUESTIONS_MAX: usize = 100;
@@ -66,7 +67,10 @@ const QUESTIONS_MAX: usize = 100;
 pub struct Planner<'run> {
     policy: &'run Policy,
     /// The month for questions that name no day; the newest in the vault when absent.
-    period: Option<Period>,
+    #[doc(hidden)]
+    pub period: Option<Period>,
+    /// The months of the caller's agreement; all when absent.
+    pub(crate) agreed: Option<Months>,
     database: Database,
     /// Whether intervals are added to numbers without an explicit request.
     pub intervals: bool,
@@ -98,6 +102,9 @@ pub struct Decision {
     pub explain: bool,
     /// Whether it computes with answers, beyond selecting, sorting and comparing them.
     pub computes: bool,
+    /// The months of its questions that have days, and whether one without days has no month from the session.
+    months_of_rows: BTreeSet<Period>,
+    has_undated_customers: bool,
 }
 
 impl<'run> Planner<'run> {
@@ -119,6 +126,7 @@ impl<'run> Planner<'run> {
             intervals,
             within: None,
             clock: None,
+            agreed: None,
             released,
             context,
             state,
@@ -131,8 +139,27 @@ impl<'run> Planner<'run> {
     /// # Errors
     /// `Q…` with the rule, the position and a remedy.
     pub(crate) fn decide_parsed(&self, parsed: &Parsed) -> Result<Decision> {
+        // Refusals and headings stay those of the text that the caller wrote.
+        let marked = with_outer_days(&parsed.sql).and_then(|sql| parse(&sql).ok());
+        let marked = marked.map(|marked| Parsed {
+            sql: parsed.sql.clone(),
+            names: parsed.names.clone(),
+            ..marked
+        });
+        let parsed = marked.as_ref().unwrap_or(parsed);
+        let decision = self.decide_in(parsed, self.period)?;
+        match Decision::month_of_customers(std::iter::once(&decision)) {
+            Some(month) if decision.plans().any(|plan| plan.period != month) => {
+                self.decide_in(parsed, Some(month))
+            }
+            _ => Ok(decision),
+        }
+    }
+
+    /// `period` is the month of the questions that name none.
+    fn decide_in(&self, parsed: &Parsed, period: Option<Period>) -> Result<Decision> {
         // Only a decision shows which months a statement is about, and so which list of sites its names are from.
-        let newest = self.decide_with(parsed, &self.context.lists);
+        let newest = self.decide_with(parsed, period, &self.context.lists);
         let is_within = |decision: &Decision, lists: &Lists| {
             let mut months = decision.questions.iter().map(|it| it.asked.question.period);
             months.all(|month| std::ptr::eq(self.context.lists_of(month), lists))
@@ -141,26 +168,45 @@ impl<'run> Planner<'run> {
             return newest;
         }
         let earlier = self.context.earlier_lists.values().rev().find_map(|lists| {
-            self.decide_with(parsed, lists).ok().filter(|decision| is_within(decision, lists))
+            self.decide_with(parsed, period, lists)
+                .ok()
+                .filter(|decision| is_within(decision, lists))
         });
         earlier.map_or(newest, Ok)
     }
 
     /// Decides a statement whose names are from `lists`; each question is planned with the lists of its own month.
-    fn decide_with(&self, parsed: &Parsed, lists: &Lists) -> Result<Decision> {
+    fn decide_with(
+        &self,
+        parsed: &Parsed,
+        period: Option<Period>,
+        lists: &Lists,
+    ) -> Result<Decision> {
         let (sql, explain) = (parsed.sql.as_str(), parsed.explain);
-        let asking = Asking { lists, ..self.asking(sql) };
+        let asking = Asking { lists, period, ..self.asking(sql) };
         let mut changed_lists = None;
         let tables = self.tables_of(&parsed.query)?;
         let names = self.tables();
         let plan = planned(&self.state, parsed.query.clone(), (sql, &names));
         let plan = self.runtime.block_on(plan)?;
         let (mut all, mut slots, mut implied) = (Vec::new(), Vec::new(), None);
+        let (mut months_of_rows, mut has_undated_customers) = (BTreeSet::new(), false);
         let (mut facts, mut has_split_groups) = (Vec::new(), false);
         let free = split(plan, sql, &mut |aggregate| {
             let parts = Parts::of(aggregate, &asking)?;
             let slot = slot(aggregate, &parts);
             implied = implied.or(parts.implied);
+            for Asked { question, .. } in &parts.questions {
+                match parts.implied {
+                    Some(_)
+                        if matches!(question.view, View::Subscriber | View::Routine)
+                            && question.selection.cohorts.is_empty() =>
+                    {
+                        has_undated_customers = self.period.is_none();
+                    }
+                    _ => drop(months_of_rows.insert(question.period)),
+                }
+            }
             all.extend(parts.questions.into_iter().map(|it| (it, slots.len())));
             slots.push(slot.schema());
             facts.push(parts.facts);
@@ -180,22 +226,7 @@ impl<'run> Planner<'run> {
                 changed_lists =
                     earlier_sites::fit(&mut asked.question, lists, asking.lists)?.or(changed_lists);
             }
-            let canonical = canonical(&asked.question, &asking.lists.codes);
-            asked.question.nothing = canonical.nothing;
-            asked.question.constants.clone_from(&canonical.constants);
-            let priced = price((&canonical, asked.shares), snapshot, self.policy, &asking)?;
-            let about = about(&canonical, &snapshot.places(canonical.view)).collect();
-            let stands = OnceLock::new();
-            questions.push(Planned {
-                asked,
-                priced,
-                slot,
-                canonical,
-                about,
-                is_hopeless: false,
-                identity: None,
-                stands,
-            });
+            questions.push(self.planned(asked, slot, &asking)?);
         }
         let lacks_intervals = self.intervals
             && !questions.is_empty()
@@ -218,7 +249,7 @@ impl<'run> Planner<'run> {
         notes.dedup();
         let mut all = questions.iter().map(|it| &it.asked.question);
         notes.extend(all.find(|it| it.nothing).map(|it| remedy::nobody(&it.filters)));
-        let implied = implied.filter(|_| self.period.is_none() && asking.lists.held.len() > 1);
+        let implied = implied.filter(|_| period.is_none() && asking.lists.held.len() > 1);
         notes.extend(implied.map(|it| format!("{NEWEST_MONTH}, {it}")));
         notes.extend(
             changed_lists.into_iter().chain(has_split_groups.then(|| SPLIT_GROUPS.to_owned())),
@@ -237,6 +268,28 @@ impl<'run> Planner<'run> {
             notes,
             explain,
             computes,
+            months_of_rows,
+            has_undated_customers,
+        })
+    }
+
+    /// A question in its canonical form, at the policy's price.
+    fn planned(&self, mut asked: Asked, slot: usize, asking: &Asking<'_>) -> Result<Planned> {
+        let snapshot = asking.snapshot(asked.question.period)?;
+        let canonical = canonical(&asked.question, &asking.lists.codes);
+        asked.question.nothing = canonical.nothing;
+        asked.question.constants.clone_from(&canonical.constants);
+        let priced = price((&canonical, asked.shares), snapshot, self.policy, asking)?;
+        let about = about(&canonical, &snapshot.places(canonical.view)).collect();
+        Ok(Planned {
+            asked,
+            priced,
+            slot,
+            canonical,
+            about,
+            is_hopeless: false,
+            identity: None,
+            stands: OnceLock::new(),
         })
     }
 
@@ -265,7 +318,7 @@ impl<'run> Planner<'run> {
 
     /// The cost of a question at higher and lower accuracy, and how much of it would be published.
     pub(crate) fn menu(&self, planned: &Planned, figures: Option<&PublicFigures<'_>>) -> Menu {
-        let forecast = figures.map(|it| Forecast::of(&planned.priced, it));
+        let forecast = figures.map(|figures| planned.forecast(figures));
         let offer =
             |it| Offer::of(it, &self.priced_at(planned, Some(it), 0)?.plan, forecast.as_ref());
         Menu { offers: Within::all().filter_map(offer).collect(), forecast }
@@ -379,7 +432,8 @@ impl<'run> Planner<'run> {
             let name = reference.table().to_owned();
             if found.is_none()
                 && schema == RELEASED
-                && let Some(notice) = self.released.gone_in(&name).pop()
+                && let Some(notice) =
+                    self.released.gone(|product| product_of(&name) == product).pop()
             {
                 return Err(refuse(
                     &unknown::RULE,
@@ -439,6 +493,7 @@ impl<'run> Planner<'run> {
             effort: Effort::default(),
             is_by_day: false.into(),
             period: self.period,
+            agreed: self.agreed,
             now: self.clock.map(|(clock, zone)| zone.to_datetime(clock.now())).unwrap_or_default(),
             within: self.within.or(self.policy.questions.within),
             is_open: false,
@@ -531,6 +586,20 @@ fn measures_of(tables: &[Named]) -> impl Iterator<Item = &'static estimator::Mea
 }
 
 impl Decision {
+    /// The month of `subscriber` and `routine` in the parts of one statement, if all its other questions are of that one month:
+    /// October's audience is a share of October's customers.
+    #[doc(hidden)]
+    pub fn month_of_customers<'part>(
+        mut parts: impl Iterator<Item = &'part Self> + Clone,
+    ) -> Option<Period> {
+        let months: BTreeSet<Period> =
+            parts.clone().flat_map(|part| part.months_of_rows.iter().copied()).collect();
+        months
+            .first()
+            .copied()
+            .filter(|_| months.len() == 1 && parts.any(|part| part.has_undated_customers))
+    }
+
     /// How many rows of stored answers it holds in memory.
     #[doc(hidden)]
     #[must_use]
@@ -602,8 +671,7 @@ impl Decision {
         let what = "the agreement is limited to certain places, and the question is not";
         let allowed = format!("the places {}", places.codes().join(", "));
         Err(Error::policy(Code::A07, what).allowed(allowed).remedy(
-            "add a condition on `area` of presence, or on a home column of subscriber, with codes inside these \
-             places",
+            "confine a place of the view, or the home in subscriber, to codes that all lie inside these places",
         ))
     }
 

@@ -98,7 +98,7 @@ impl QuerySession<'_> {
         let Some(table) = tables.iter().find(|table| table.manifest().id == id) else {
             return Ok(None);
         };
-        table.publication()
+        table.release.publication()
     }
 
     /// Notes, durably, that a question gets these cells.
@@ -115,7 +115,9 @@ impl QuerySession<'_> {
             id: from.manifest.id.clone(),
             readings: readings.clone().into_iter().collect(),
         };
-        if from.manifest.question.is_none() {
+        if from.manifest.question.is_none()
+            || from.manifest.id.starts_with(engine::run::OWN_PRODUCT)
+        {
             return source.write(&notes.of_partner);
         }
         source.write(&notes.of_everybody)?;

@@ -44,7 +44,7 @@ fn the_price_follows_the_stated_customers_and_never_the_loaded_ones() {
 
 #[test]
 fn a_stored_answer_stays_free_and_the_same_whatever_is_expected_later() {
-    let rollup = "SELECT gender, COUNT(*) FROM subscriber GROUP BY ROLLUP (gender)";
+    let rollup = "SELECT gender_plus, COUNT(*) FROM subscriber GROUP BY ROLLUP (gender_plus)";
     for (sql, first) in
         [(BY_GENDER, None), (BY_GENDER, Some(9_000)), (rollup, None), (rollup, Some(9_000))]
     {
@@ -109,6 +109,51 @@ fn a_question_that_is_expected_to_publish_nothing_is_charged_only_with_a_stated_
 }
 
 #[test]
+fn exactly_what_a_dry_run_expects_to_be_empty_is_refused_and_the_offer_is_not() {
+    let (mut rng, mut offers) = (fastrand::Rng::with_seed(103), 0);
+    let mut operator = with_percent(Operator::fresh(), None);
+    for _ in 0..16 {
+        operator.policy.people = rng.choice([20_000, 200_000, 27_000_000]);
+        let mut one = |all: [&'static str; 3]| rng.choice(all).unwrap();
+        let sql = format!(
+            "SELECT {}, {} FROM presence p JOIN subscriber s USING (subscriber_id) WHERE {} GROUP BY 1",
+            one(["age_band", "hour", "gender"]),
+            one(["COUNT(*)", "COUNT(DISTINCT subscriber_id)", "COUNT(DISTINCT subscriber_id)"]),
+            one(["p.area = 'M1'", "s.sector = 'AB10 1'", "s.area = 'M' AND hour = 8"])
+        );
+        operator.in_session(|session| {
+            let decision = session.decide(&sql).unwrap();
+            let is_empty = session.explain(&decision).unwrap().contains("expected: no group");
+            let refusal = session.affords(&[decision]).err().map(|refusal| refusal.to_string());
+            assert_eq!(refusal.is_some(), is_empty, "{sql}");
+            if let Some(refusal) = refusal {
+                let (_, offer) = refusal.split_once("coarser question: ").expect(&sql);
+                session.affords(&[session.decide(offer).unwrap()]).unwrap();
+                offers += 1;
+            }
+        });
+    }
+    assert!((3..14).contains(&offers), "{offers}");
+}
+
+#[test]
+fn a_total_by_gender_names_the_grouping_that_keeps_women_and_men_before_any_charge() {
+    let operator = with_percent(Operator::fresh(), Some(9_000));
+    let sql = "SELECT gender, COUNT(*) FROM subscriber GROUP BY ROLLUP (gender) ORDER BY 1";
+    let refusal =
+        operator.in_session(|session| session.answer(&session.decide(sql).unwrap()).err().unwrap());
+    assert!(refusal.to_string().contains("gender_plus"), "{refusal}");
+    assert!(operator.run().history().unwrap().charges().is_empty());
+    let (_, found) = ask(&operator, &sql.replace("gender", "gender_plus"));
+    assert_eq!(found.len(), 3, "{found:?}");
+    for (row, truth) in found.iter().zip([5_099, 4_000, 9_099]) {
+        assert!(row[1].parse::<u32>().unwrap().abs_diff(truth) < 900, "{found:?}");
+    }
+    let both = "SELECT COUNT(*) FILTER (WHERE gender = 'F'), COUNT(*) FROM subscriber WHERE gender_plus = 'F+'";
+    assert_eq!(operator.decide(both).unwrap_err().code(), "Q12");
+}
+
+#[test]
 fn the_status_counts_questions_at_their_usual_price() {
     let left = |operator: Operator| {
         let budget =
@@ -143,7 +188,10 @@ fn footfall_lacks_the_residents_and_so_answers_no_question_about_stays() {
     assert!(release.unwrap().publication.manifest.cells_released > 0);
     let sql = "SELECT district, COUNT(DISTINCT subscriber_id) FROM stay GROUP BY 1";
     let explained = operator.in_session(|it| it.explain(&it.decide(sql).unwrap()).unwrap());
-    assert!(due(&operator, sql) > 0 && !explained.contains("footfall"), "{explained}");
+    assert!(
+        due(&operator, sql) > 0 && !explained.contains("FROM released.footfall"),
+        "{explained}"
+    );
 }
 
 #[test]

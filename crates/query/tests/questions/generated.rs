@@ -53,6 +53,26 @@ const DAYS: [&str; 4] = [
     "day = (SELECT MAX(day) FROM visit)",
 ];
 
+/// `#` is a question by day, and `@` its column of days.
+const AROUND_DAYS: [&str; 9] = [
+    "SELECT SUM(n) FROM (#) t WHERE @ {days} AND n > 0",
+    "WITH t AS (#) SELECT SUM(n) FROM t WHERE t.@ {days}",
+    "WITH t (e, m) AS (#) SELECT SUM(m) FROM t WHERE e {days}",
+    "WITH t AS (#), u AS (SELECT @ AS e, SUM(n) OVER (ORDER BY @ DESC) AS m FROM t) SELECT MAX(m) FROM u WHERE e {days}",
+    "SELECT SUM(CASE WHEN @ {days} THEN n END) FROM (#) t",
+    "SELECT SUM(n) FROM (# HAVING day {days}) t",
+    "SELECT SUM(n) FROM (#) t JOIN (VALUES (DATE '2026-10-30'), (DATE '2026-11-02')) c (e) ON e = t.@",
+    "SELECT SUM(n) FROM (#) t JOIN (SELECT day AS e, COUNT(*) AS m FROM visit WHERE day {days} GROUP BY 1) u ON e = t.@",
+    "SELECT SUM(n) FROM (# UNION ALL #) t WHERE @ {days}",
+];
+
+const OUTER_DAYS: [&str; 4] = [
+    "BETWEEN '2026-10-31' AND '2026-11-01'",
+    "= DATE '2026-10-30'",
+    ">= '2026-10-31'",
+    "<> '2026-10-31'",
+];
+
 const TOTALS: [&str; 6] = [
     "COUNT(*) >= 4",
     "COUNT(*) BETWEEN 2 AND 3",
@@ -71,7 +91,24 @@ struct Statement {
 impl Statement {
     fn seeded(seed: u64) -> Self {
         let rng = &mut Rng::with_seed(seed);
-        if seed % 6 == 5 { Self::of_totals(rng) } else { Self::of_rows(rng) }
+        match seed % 6 {
+            5 => Self::of_totals(rng),
+            2 | 4 => Self::around_days(rng),
+            _ => Self::of_rows(rng),
+        }
+    }
+
+    /// The question is by day and names none; only the query around it does.
+    fn around_days(rng: &mut Rng) -> Self {
+        let day = one(rng, &["day", "d", "date"]);
+        let number = one(rng, &["COUNT(*)", "COUNT(DISTINCT subscriber_id)"]);
+        let rows = one(rng, &["", "WHERE hour >= 13", "WHERE hour < 12 OR site = 'bbc.co.uk'"]);
+        let daily = format!("SELECT day AS {day}, {number} AS n FROM visit {rows} GROUP BY 1");
+        let sql = one(rng, &AROUND_DAYS)
+            .replace("{days}", &one(rng, &OUTER_DAYS))
+            .replace('@', &day)
+            .replace('#', &daily);
+        Self { sql, keys: 0, numbers: vec![number] }
     }
 
     fn of_rows(rng: &mut Rng) -> Self {
@@ -132,6 +169,10 @@ impl Statement {
 
     /// How many numbers are shown, if all of them are near the truth and in order.
     fn compare(&self, found: &[Vec<String>], truth: &[Vec<&str>]) -> Option<usize> {
+        // A dropped month may leave nothing at all.
+        if self.sql.contains("AS n FROM visit") {
+            number(found.first()?.first()?)?;
+        }
         let mut shown = 0;
         for row in found {
             let same = truth.iter().find(|it| it[..self.keys] == row[..self.keys])?;
@@ -176,7 +217,7 @@ fn some(rng: &mut Rng, all: &[&str], least: usize) -> Vec<String> {
 fn every_generated_statement_has_the_numbers_of_duckdb_on_the_raw_rows() {
     let Some(python) = testkit::python() else { return };
     let statements: Vec<Statement> =
-        (0..).take(testkit::cases(30, 600)).map(Statement::seeded).collect();
+        (0..).take(testkit::cases(42, 600)).map(Statement::seeded).collect();
     let mut duckdb = Command::new(python);
     duckdb.args(["-c", include_str!("generated.py")]).args(statements.iter().map(|it| &it.sql));
     let output = duckdb.current_dir(&READERS.raw).output().unwrap();
@@ -211,4 +252,46 @@ fn every_generated_statement_has_the_numbers_of_duckdb_on_the_raw_rows() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n\n"));
     assert!(8 * refused.len() < statements.len(), "{refused:#?}");
     assert!(3 * shown > 2 * all, "only {shown} of {all} numbers are shown");
+}
+
+#[test]
+fn usual_forms_have_the_numbers_of_their_plain_wording() {
+    let people = "COUNT(DISTINCT subscriber_id)";
+    let daily = format!(
+        "SELECT SUM(n) FROM (SELECT day, {people} AS n FROM visit WHERE day >= '2026-10-31' GROUP BY 1) t"
+    );
+    let on_one_day = format!("SELECT {people} FROM visit WHERE day = '2026-11-01' AND hour = 7");
+    let sites = "(SELECT subscriber_id, COUNT(DISTINCT site) AS n FROM visit WHERE site IN ('bbc.co.uk', 'itpro.co.uk') GROUP BY 1) t";
+    for (usual, plain) in [
+        (
+            "SELECT COUNT(DISTINCT (subscriber_id, day)) FROM visit WHERE day >= '2026-10-31'"
+                .to_owned(),
+            daily,
+        ),
+        (
+            on_one_day.replace(
+                "= '2026-11-01'",
+                "BETWEEN '2026-11-01T00:00:00'::timestamp AND '2026-11-01 23:59:59'",
+            ),
+            on_one_day.clone(),
+        ),
+        (
+            format!(
+                "SELECT {people}, day + hour * INTERVAL '1 hour' FROM visit WHERE day = '2026-11-01' GROUP BY 2 ORDER BY 2"
+            ),
+            on_one_day,
+        ),
+        (
+            format!("SELECT COUNT(*) FROM {sites} GROUP BY n ORDER BY n DESC"),
+            format!("SELECT COUNT(*) FROM {sites} WHERE n = 2"),
+        ),
+    ] {
+        let [found, expected] = [&usual, &plain].map(|sql| {
+            number(&nearly_exact(&READERS, sql).unwrap()[0][0]).unwrap_or_else(|| panic!("{sql}"))
+        });
+        assert!(
+            (found - expected).abs() < slack("COUNT", expected),
+            "{usual}: {found} for {expected}"
+        );
+    }
 }

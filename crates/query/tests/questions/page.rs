@@ -38,6 +38,7 @@ Each `FILTER` has its own price; `AVG(CASE WHEN … THEN 1 ELSE 0 END)` has two.
 fewer than 50 people; so is the share of `AVG(CASE …)`. The levels of a `ROLLUP` are guarded in the same way, and no part exceeds its total.
 Take a total of 10,000 with 5,100 for `gender = 'F'` and 4,880 for `gender = 'M'`. That would leave 20 people of the gender X, so the smaller part is hidden.
 `gender <> 'F'` in place of the last filter leaves nobody out, and is shown. [Separate `SELECT`s](promise.md#not-promised) are not compared.
+For women, men and their total, write `ROLLUP (gender_plus)`: as in releases, it spreads X over `F+` and `M+`. At the default price, `ROLLUP (gender)` is refused with this advice.
 
 **Cohorts.** A cohort is the people who have, or lack, some row in the same month, such as `subscriber_id IN (SELECT subscriber_id FROM visit WHERE site = 'bbc.co.uk')`.
 `IN`, `EXISTS`, `JOIN` or `LEFT JOIN` on `subscriber_id` select or group them. Up to 8 cohorts combine by `AND`, at no extra price.
@@ -48,7 +49,10 @@ Compare such a total with numbers to select or group people, as in `HAVING COUNT
 `GROUP BY minutes >= 60`, for example, takes one question for the long stays and one for the short ones.
 These questions share the default price, and so have more noise. With a stated accuracy, each pays its own price.
 
-**Months.** A question that names no days is about the newest month. Any other covers all months that it names, and each month's budget pays for its own part.
+**Months.** A question that names no days is about the newest month of the agreement, or about the one that `SET quorate.period = '2026-10'` (`--period`) chooses.
+So are `subscriber` and `routine`; without that setting, they follow a statement whose other questions are all of one month.
+Any other covers all months that it names, and each month's budget pays for its own part. A subquery by day also gets the months that the query around it selects.
+Where that is no plain `WHERE`, such as a join with a calendar, it gets all months of the agreement; name the days in the subquery to pay for fewer.
 Sums and averages of rows add up across a month's end, and are NULL if one month's part is hidden. People, medians and cohorts are of one month.
 In a list of weeks, the one from 28 September to 4 October thus has its `COUNT(*)`, but NULL for its people, who could be in both months.
 Beside a `FILTER` on an earlier month, the other columns cover everything from that month on.
@@ -56,6 +60,7 @@ Beside a `FILTER` on an earlier month, the other columns cover everything from t
 **Dates.** `current_date` and `now()` are the operator's local time in a condition on a view, and UTC elsewhere.
 `(SELECT MAX(day) FROM visit)` is the last loaded day, also as a table of a `WITH`.
 Beside a measured number, `COUNT(DISTINCT day)` is the number of loaded days that the group could have rows on.
+By itself, `COUNT(DISTINCT (subscriber_id, day))` adds up the people of each day, and is NULL if a day is hidden. A datetime at midnight stands for its day.
 
 **Intervals.** Each measured number `n` has a 95 % interval, `n_lo` to `n_hi`. HTTP and the command line return it;
 over PostgreSQL and Flight SQL, write `lo(COUNT(*))` and `hi(COUNT(*))`, or switch on `quorate.intervals`. `UNION ALL` keeps intervals; numbers that you calculate have none.
@@ -78,7 +83,7 @@ const FREE: &str = "\
 - `released.<product>`: the current release of each month. Its levels count the same people again. `released.<product>_all` has every release,
   with its id in `release`, and `superseded`.
 - `released.<product>__<level>`, such as `released.residents__district`: the published rows of one level, with the names of places.
-  `present_in` can be called `district` where that names nothing else, and the text `day` is a date in comparisons, `date_trunc`, `extract` and `to_char`.
+  `present_in` can be called `district` where that names nothing else, and the text `day` is a date in comparisons, `day - 7`, `date_trunc`, `extract` and `to_char`.
 - `dim_area (area, level, name, parent, region)` and `dim_site (site, category, iab_code, brands)`: all places and sites.
 - `MIN(day)`, `MAX(day)` and `SELECT DISTINCT day`, from all loaded days; `SELECT DISTINCT` of a category or a band, from its code list.
 - `SHOW TABLES`, `DESCRIBE visit`, `information_schema.tables`, `information_schema.columns` and `EXPLAIN PRIVACY`.
@@ -98,6 +103,7 @@ The full price applies after a new customer file, and to sums, quantiles, groupi
 **Areas.** Each postcode area has the whole budget. A condition on the home in `subscriber` charges only the areas that it touches;
 any other question, also one about where people were seen, needs budget in every area.
 A count of the residents of LS1 thus leaves the budget of Manchester's residents whole, but a count of the people seen in LS1 does not.
+This holds through nightly customer files: whoever moves to another area after the month's first such question is left out of these questions.
 
 **Large groups.** Without a stated accuracy, groups that are large in a published release of the same sites or places get up to three times the noise
 of small ones, so that more small ones are published.
@@ -129,7 +135,9 @@ fn page(session: &QuerySession<'_>) -> String {
         let _ = writeln!(page, "\n`{}`: {}.\n", spec.name, spec.summary);
         let known = described.iter().find(|it| it.name == spec.name).unwrap();
         let mut repeated = Vec::new();
-        for (column, told) in spec.columns.iter().zip(&known.comments) {
+        for (column, told) in
+            spec.columns.iter().filter(|column| column.name != "id").zip(&known.comments)
+        {
             // A second name is listed with the first.
             if column.meaning == view::Meaning::Unit || told.contains("the same as") {
                 continue;

@@ -143,3 +143,44 @@ fn a_release_has_the_zones_for_everybody_and_a_measured_zone_stays() {
     assert_eq!(refusal.code(), "Q16");
     assert_eq!(refusal.reason(), Some(error::Reason::ChangedWhileWaiting));
 }
+
+#[test]
+fn a_partner_s_own_release_answers_its_questions_for_nothing() {
+    let mut operator = operator();
+    let agreements = operator.instance.root.join("agreements");
+    std::fs::create_dir_all(&agreements).unwrap();
+    let agreement = "purposes = ['retail']\nproducts = ['zone_visitors']\nquestions = true\nareas = []\nshare = '1'\n\
+                     expires = 2099-12-31\n[periods]\nfrom = '2026-01'";
+    std::fs::write(agreements.join("acme.toml"), agreement).unwrap();
+    let buyer = Party::buyer(access::Name::new("acme").unwrap());
+    let analyst = Party {
+        role: access::Role::Analyst,
+        purpose: "retail".to_owned(),
+        questions: true,
+        ..buyer
+    };
+    let acme = Partner::of(&operator.instance, &operator.policy, analyst).unwrap();
+    add(&operator, "office", WORK, 7.0, Some(&acme));
+    operator.policy = Policy::read(&operator.instance).unwrap();
+    let run = engine::run::Run { partial: true, ..operator.run() };
+    let release = run.for_partner(&acme, "2026-10".parse().unwrap(), None).unwrap().publication;
+    add(&operator, "shop", SHOP, 7.0, Some(&acme));
+    (operator.policy.questions.within_percent, operator.policy.people) =
+        (10.try_into().ok(), Some(1_000));
+    let run = operator.run();
+    let session =
+        QuerySession::open(&run, &SnapshotCache::default(), (Database::Protected, None), acme)
+            .unwrap();
+    let decide = |zones: &str| {
+        session.decide(&format!("SELECT zone, COUNT(DISTINCT subscriber_id) FROM zone_presence WHERE zone IN ({zones}) GROUP BY 1")).unwrap()
+    };
+    for _ in 0..2 {
+        let paid = session.answer(&decide("'office'")).unwrap().paid.remove(0);
+        assert!(
+            paid.is_of_release() && paid.id == release.manifest.id && paid.shown == 1,
+            "{paid:?}"
+        );
+    }
+    // The release lacks the later zone.
+    assert!(session.cost(&decide("'office', 'shop'")).unwrap().due.rho.nano() > 0);
+}

@@ -1,17 +1,21 @@
 //! How large the cells of a table are likely to be, and so what a price buys there.
 //!
-//! From the table's earlier release, continued below its threshold; without one, from the operator's size and the public
-//! lists. A wrong guess costs accuracy and never privacy. Source: privacy model §13.
+//! From the table's earlier release, continued below its threshold; without one, from the forecast of its typical
+//! cell. A wrong guess costs accuracy and never privacy. Source: privacy model §13.
 
 use publication::dimension::{Codes, Dimension};
+use publication::product::Properties;
 use publication::{Measure, View};
 use reference::Level;
 
 use super::known::{STEPS_AN_OCTAVE, Shown, Size};
+use crate::forecast::BOUND_OVER_MEAN;
+use crate::forecast::typical::{self, Split};
 use crate::plan::{Family, Marginal, PrivatePlan};
 use crate::policy::clip;
 use crate::policy::margins::float;
 use crate::policy::paired_sites::PAIRED_SITES;
+use crate::product::Product;
 
 /// A cell is published within ±10 % about half of the time if it has the floor and nine standard deviations.
 const NEEDED_SIGMAS: f64 = 9.0;
@@ -78,27 +82,46 @@ pub(super) struct Setting<'own> {
 }
 
 impl Demand {
-    /// Of a table of `view`; `shown` is its earlier release.
+    /// Of a table of a product; `shown` is its earlier release.
     pub(super) fn of(
-        (view, family, table): (View, &Family, &Marginal),
+        product: &Product,
+        family: &Family,
+        table: &Marginal,
         setting: &Setting<'_>,
         shown: Option<&Shown>,
     ) -> Self {
         let (mut groups, mut spread, mut cells, mut has_place) = (1.0, 0.1, 1.0, false);
         let dimensions = PrivatePlan::dimensions(family, table);
+        let mut splits = Vec::new();
         for dimension in dimensions.iter().copied() {
             let (values, unlike) = setting.values(dimension, has_place);
             has_place |= dimension.level().is_some();
             (groups, spread) = (groups * values, spread + unlike * unlike);
+            splits.push(Split { dimension, values });
             cells *= setting.listed(dimension);
         }
         let rows: f64 = family.rows.iter().map(|it| setting.listed(*it)).product();
         let bound = if family.is_on_rows(table) { f64::from(family.limit.cells()) } else { 1.0 };
         let is_measured = family.quality.is_some() && family.is_on_rows(table) && bound > 1.0;
-        let limit = if is_measured && rows <= float(clip::WHOLE) { rows } else { bound };
-        let each =
-            if view == View::Present && family.rows.contains(&Dimension::Day) { 0.8 } else { 0.4 };
-        let all = setting.size.people * reach(view) * (each * bound.min(rows)).max(1.0);
+        // A product's limit is set for its busiest people, and the usual ones fill this part of it at most.
+        let of_limit = if product.view == View::Present && family.rows.contains(&Dimension::Day) {
+            0.72
+        } else {
+            0.36
+        };
+        let most = setting.size.people * (of_limit * bound.min(rows)).max(0.9);
+        let has_residents = !Properties::of(product.name).counts_non_residents();
+        let all = most.min(
+            groups * typical::people(product.view, has_residents, setting.size.people, &splits),
+        );
+        let limit = match is_measured {
+            true if rows <= float(clip::WHOLE) => rows,
+            // People with fewer cells get a lower measured bound, and so less noise.
+            true if all < most => {
+                (BOUND_OVER_MEAN * all / setting.size.people).ceil().max(2.0).min(bound)
+            }
+            _ => bound,
+        };
         let (typical, spread) = (all / groups, f64::sqrt(spread));
         match shown {
             None => Self { bins: lognormal(typical, spread), limit, cells },
@@ -173,11 +196,6 @@ fn has_long_tail(key: Dimension) -> bool {
 fn passes(times: f64) -> f64 {
     let fourth = times * times * times * times;
     fourth / (1.0 + fourth)
-}
-
-/// The share of customers, or their equal in foreign SIMs, who have a row in a view.
-fn reach(view: View) -> f64 {
-    if view.is_of_journeys() { 0.05 } else { 0.9 }
 }
 
 /// The cell of a typical person has `typical` people, and the logarithms of all are normal.

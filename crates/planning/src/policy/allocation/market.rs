@@ -83,8 +83,7 @@ impl<'own> Market<'own> {
             }
             let shown = earlier.iter().find_map(|it| it.tables.get(&table.name));
             let limits = claim.limits.get(&table.name).copied().unwrap_or_default();
-            let forecast =
-                |shown| Demand::of((own.product.view, family, table), &self.setting, shown);
+            let forecast = |shown| Demand::of(own.product, family, table, &self.setting, shown);
             let mut demand = match limits.pooling {
                 Some(_) if shown.is_none_or(|it| !it.cells.is_empty()) => {
                     forecast(None).pooled(&self.setting, shown)

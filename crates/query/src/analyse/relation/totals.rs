@@ -131,6 +131,30 @@ impl Relation {
         })
     }
 
+    /// Lets a number of different sites or places be a key, if a condition lists them: nobody has more than it lists.
+    pub fn bound_by_its_list(&mut self, key: &Expr) {
+        let total = key.try_as_col().and_then(|column| self.tables.get(super::number(column)?));
+        let Some(&Kind::Total { table, of_person: Some(PersonTotal::Distinct(dimension)), .. }) =
+            total.map(|total| &total.kind)
+        else {
+            return;
+        };
+        let counted = Some((table, Leaf::Bins(Coded::plain(dimension))));
+        let listed = self.conditions.iter().find_map(|condition| match condition {
+            (None, Expr::InList(values))
+                if !values.negated
+                    && self.column(&values.expr) == counted
+                    && values.list.iter().all(|value| value.column_refs().is_empty()) =>
+            {
+                i64::try_from(values.list.len()).ok()
+            }
+            _ => None,
+        });
+        if let Some(most) = listed.filter(|_| self.total_in(key).is_none()) {
+            self.conditions.push((None, key.clone().lt_eq(lit(most))));
+        }
+    }
+
     /// Makes the tables from `first` on give one row for each value of `columns`, if these are the person and
     /// expressions over public lists.
     pub(super) fn each_once(&mut self, first: usize, columns: Vec<Expr>) -> Option<Vec<Expr>> {

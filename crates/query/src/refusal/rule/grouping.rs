@@ -13,7 +13,7 @@ pub const RULE: Rule = Rule {
           becomes one table, named after its columns, and may use only one geography for the home address \
           (one place of residence).",
     refused: "SELECT sector, lad, COUNT(*) FROM subscriber GROUP BY GROUPING SETS ((sector, lad), (lad))",
-    instead: "SELECT district, gender, COUNT(*) FROM subscriber GROUP BY ROLLUP (district, gender)",
+    instead: "SELECT district, age_band, COUNT(*) FROM subscriber GROUP BY ROLLUP (district, age_band)",
     way: "group by fewer columns, or ask two questions",
 };
 

@@ -7,9 +7,10 @@ use std::collections::{BTreeSet, HashMap};
 use publication::dimension::Dimension;
 use publication::{Days, Period, View};
 
+use super::habits::Share;
 use super::model::{Model, Part, Scope};
-use super::sample::{combinations, float};
-use crate::released::NewestTable;
+use super::published::{PublishedTable, hidden_at_most};
+use super::sample::combinations;
 
 /// A table with more published cells takes too long to read for a forecast.
 const CELLS_READ_MAX: u64 = 60_000;
@@ -17,14 +18,13 @@ const CELLS_READ_MAX: u64 = 60_000;
 /// The cells of a table that are compared with the model, for all cells of a question together.
 const CELLS_COMPARED: usize = 4_000;
 
-/// A hidden cell is taken to have this part of the threshold at most.
-const OF_THRESHOLD: f64 = 0.6;
-
 /// One published table beside the model.
 pub struct Correction<'all> {
-    pub table: &'all NewestTable,
+    pub table: &'all PublishedTable,
     model: &'all Model<'all>,
     scope: Scope,
+    /// The rows that the table counts, if it leaves out those of residents.
+    of_visitors: Option<Scope>,
     published: HashMap<Vec<String>, f64>,
     /// The bins of each of its dimensions, ascending by label.
     axes: Vec<Vec<Part>>,
@@ -35,22 +35,23 @@ pub struct Correction<'all> {
 }
 
 impl<'all> Correction<'all> {
-    /// The corrections for a question about a view by these dimensions.
+    /// The corrections for a question about a view by these dimensions, and about these zones.
     pub fn all(
         model: &'all Model<'all>,
-        tables: &'all [NewestTable],
+        tables: &'all [PublishedTable],
         view: View,
         dimensions: &BTreeSet<Dimension>,
+        zones: &[String],
     ) -> Vec<Self> {
         let (mut all, mut corrected) = (Vec::<Self>::new(), BTreeSet::new());
         loop {
             // Only a table of the same view says how many people have a row at all.
-            let sets_level = |table: &NewestTable| {
+            let sets_level = |table: &PublishedTable| {
                 table.view == view
                     && view != View::Subscriber
                     && all.iter().all(|it| it.table.view != view)
             };
-            let fit = |table: &'all NewestTable| {
+            let fit = |table: &'all PublishedTable| {
                 let (shared, others): (Vec<Dimension>, Vec<_>) =
                     table.by.iter().partition(|it| dimensions.contains(it));
                 let of_rows = shared.iter().filter(|it| !it.partitions_people()).count();
@@ -58,10 +59,18 @@ impl<'all> Correction<'all> {
                 let says_more = of_rows > 0
                     || sets_level(table)
                     || table.view == View::Subscriber && shared.iter().any(|it| !it.is_home());
+                // Footfall counts who is there in an hour, and a question who arrives in it.
+                let has_other_hours = table.manifest().properties().counts_non_residents()
+                    && table
+                        .by
+                        .iter()
+                        .any(|key| matches!(key, Dimension::Hour | Dimension::Daypart));
                 let is_usable = says_more
+                    && !has_other_hours
                     && tells_of(table.view, view)
                     && table.record.cells_released <= CELLS_READ_MAX
-                    && shared.iter().all(|it| !corrected.contains(it));
+                    && shared.iter().all(|it| !corrected.contains(it))
+                    && has_any(table, zones);
                 let rank = (
                     Reverse(of_rows),
                     table.view != view,
@@ -85,7 +94,7 @@ impl<'all> Correction<'all> {
         }
     }
 
-    fn new(model: &'all Model<'all>, table: &'all NewestTable) -> Self {
+    fn new(model: &'all Model<'all>, table: &'all PublishedTable) -> Self {
         let manifest = table.manifest();
         let month: Vec<_> =
             manifest.period.parse::<Period>().into_iter().flat_map(Period::days).collect();
@@ -95,10 +104,14 @@ impl<'all> Correction<'all> {
             let labels: BTreeSet<&String> = model.codes.list(*dimension).labels().iter().collect();
             model.parts(table.view, *dimension, labels.into_iter().map(|it| vec![it.clone()]))
         };
+        let scope = model.scope(table.view, days);
+        let mut of_visitors = scope.clone();
+        of_visitors.share = Share { at_home: 0.0, elsewhere: 1.0 };
         Self {
             table,
             model,
-            scope: model.scope(table.view, days),
+            scope,
+            of_visitors: manifest.properties().counts_non_residents().then_some(of_visitors),
             published: table.figures("people"),
             axes: table.by.iter().map(axis).collect(),
             level: 1.0,
@@ -134,8 +147,8 @@ impl<'all> Correction<'all> {
         });
         let axes: Vec<Vec<&Part>> = axes.collect();
         // A cell that the reader's agreement leaves out may have any size.
-        let hidden_most = if self.table.is_whole() {
-            OF_THRESHOLD * float(self.table.record.threshold)
+        let hidden_most = if self.table.release.is_whole() {
+            hidden_at_most(&self.table.record)
         } else {
             f64::INFINITY
         };
@@ -146,11 +159,22 @@ impl<'all> Correction<'all> {
             let own: Vec<&Part> = axes.iter().zip(positions).map(|(axis, at)| axis[at]).collect();
             let labels: Vec<String> = own.iter().map(|it| it.labels[0].clone()).collect();
             let people = self.model.people(&self.scope, &own);
-            published += self.published.get(&labels).copied().unwrap_or(people.min(hidden_most));
+            let counted =
+                self.of_visitors.as_ref().map_or(people, |scope| self.model.people(scope, &own));
+            published += self.published.get(&labels).copied().unwrap_or(counted.min(hidden_most));
+            published += (people - counted).max(0.0);
             expected += people;
         }
         published / expected
     }
+}
+
+/// A table by zone says nothing of the zones of another release.
+fn has_any(table: &PublishedTable, zones: &[String]) -> bool {
+    let column = table.by.iter().position(|key| *key == Dimension::Zone);
+    column.is_none_or(|column| {
+        table.figures("people").keys().any(|labels| zones.contains(&labels[column]))
+    })
 }
 
 /// Whether the tables of one view say something of the same columns in another.

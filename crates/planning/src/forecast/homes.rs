@@ -1,14 +1,20 @@
 //! Where customers live, and how many of them go from one place to another by a gravity model.
 //!
-//! A trip from a district ends in each other one in proportion to its customers, divided by the cube of the distance.
+//! A trip from a district ends in each other one in proportion to its customers and its nearness.
 
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
 
-use reference::Geography;
+use reference::{Geography, Sector};
 
-/// Places within about this distance attract alike.
-const NEAR_KM: f64 = 4.0;
+use super::habits::nearness;
+
+/// The length of a trip within one district.
+const WITHIN_KM: f64 = 2.0;
+
+/// People often go so far from home.
+const OUTING_KM: f64 = 30.0;
+
 const KM_PER_DEGREE: f64 = 111.0;
 
 /// The customers of each sector and district.
@@ -16,6 +22,7 @@ pub struct Homes {
     /// The district of each sector, and its customers.
     sectors: Vec<(usize, f64)>,
     districts: Vec<District>,
+    km_per_degree_east: f64,
     pub customers: f64,
 }
 
@@ -64,7 +71,7 @@ impl Homes {
                 district.km_east += weight * (sector.lon * km_per_degree_east - district.km_east);
             }
         }
-        Self { sectors, districts, customers: customers.iter().sum() }
+        Self { sectors, districts, km_per_degree_east, customers: customers.iter().sum() }
     }
 
     pub fn place(&self, sectors: impl Iterator<Item = usize>) -> Place {
@@ -75,6 +82,14 @@ impl Homes {
             }
         }
         Place::of(districts)
+    }
+
+    /// Whether customers live near enough to visit a sector.
+    pub fn are_near(&self, sector: &Sector) -> bool {
+        let (north, east) = (sector.lat * KM_PER_DEGREE, sector.lon * self.km_per_degree_east);
+        self.districts.iter().any(|home| {
+            home.customers > 0.0 && (home.km_north - north).hypot(home.km_east - east) < OUTING_KM
+        })
     }
 
     /// The customers of a place; here and below, `None` is everywhere.
@@ -112,7 +127,6 @@ impl Homes {
 impl District {
     fn nearness(&self, other: &Self) -> f64 {
         let (north, east) = (self.km_north - other.km_north, self.km_east - other.km_east);
-        let square = north * north + east * east + NEAR_KM * NEAR_KM;
-        1.0 / (square * square.sqrt())
+        nearness((north * north + east * east).sqrt().max(WITHIN_KM))
     }
 }

@@ -4,6 +4,24 @@ use publication::View;
 use publication::amounts::{PersonTotal, Ranges};
 use publication::dimension::Dimension;
 
+/// What people do on a day: stays in their own district, outings, hours in which their phone is seen, and visits of sites.
+pub const STAYS_AT_HOME: f64 = 1.5;
+pub const OUTINGS: f64 = 0.6;
+pub const HOURS_SEEN: f64 = 4.0;
+pub const VISITS_A_DAY: f64 = 4.0;
+
+/// The share of people whose place of work or study shows.
+pub const WORKING: f64 = 0.35;
+
+/// People return to the same sites and places, so n days reach as many of them as n^0.75 unrelated days would.
+pub const RETURNING: f64 = 0.75;
+
+/// A person's outings go to so many places, however long the period.
+pub const PLACES_EACH: f64 = 2.5;
+
+/// Foreign SIMs for each customer.
+pub const FOREIGN_SIMS: f64 = 0.05;
+
 /// The percent of visits, trips and sightings that begin in each hour.
 #[rustfmt::skip]
 const HOURS: [f64; 24] = [
@@ -11,8 +29,12 @@ const HOURS: [f64; 24] = [
     6.0, 5.8, 5.6, 6.0, 6.6, 7.2, 6.8, 6.0, 5.4, 4.6, 3.6, 2.4,
 ];
 
-/// Each day begins with a stay at home, so these are most of the stays there.
-const FROM_MIDNIGHT: f64 = 0.65;
+/// The percent of stays at home that begin in each hour. Most last from the night before, and so have no hour.
+#[rustfmt::skip]
+const RETURNS_HOME: [f64; 24] = [
+    0.3, 0.1, 0.1, 0.1, 0.1, 0.1, 0.1, 0.2, 0.2, 0.3, 0.3, 0.4,
+    0.6, 0.6, 0.8, 1.5, 2.0, 2.5, 2.0, 1.2, 0.8, 0.6, 0.5, 0.4,
+];
 
 /// The share of rows that have some values.
 #[derive(Clone, Copy, Default)]
@@ -66,11 +88,8 @@ pub fn share(dimension: Dimension, position: usize, label: &str) -> Option<Share
 }
 
 fn of_hour(hour: usize) -> Share {
-    let elsewhere = HOURS[hour % HOURS.len()] / 100.0;
-    Share {
-        at_home: (1.0 - FROM_MIDNIGHT) * elsewhere + if hour == 0 { FROM_MIDNIGHT } else { 0.0 },
-        elsewhere,
-    }
+    let hour = hour % HOURS.len();
+    Share { at_home: RETURNS_HOME[hour] / 100.0, elsewhere: HOURS[hour] / 100.0 }
 }
 
 /// The mean minutes of a row away from home.
@@ -107,5 +126,11 @@ fn within(ranges: &Ranges, mean: f64) -> f64 {
 
 /// The share of people who have any row, if they have so many on average and some have far more than others.
 pub fn reach(rows: f64) -> f64 {
-    1.0 - (1.0 + rows / 2.0).powi(-2)
+    let base = 1.0 + rows / 2.0;
+    1.0 - 1.0 / (base * base)
+}
+
+/// How much a place attracts people from so far away. It falls with the power 1.5 within a town, and much faster beyond 20 km.
+pub fn nearness(km: f64) -> f64 {
+    1.0 / ((1.0 + km) * (1.0 + km).sqrt() * (1.0 + (km / 20.0).powi(2)))
 }

@@ -2,29 +2,29 @@
 
 use std::collections::BTreeMap;
 
-use planning::policy::{Expected, Policy};
+use super::census::Expected;
 use publication::dimension::{Codes, Dimension};
 use publication::{Measure, Publication, View};
 use reference::Level;
 use vault::Snapshot;
 use vault::population::Population;
 
+use super::habits::VISITS_A_DAY;
 use super::homes::Homes;
 use super::model::Model;
+use super::published::PublishedTable;
 use super::sample::float;
-use crate::released::NewestTable;
-
-/// Visits of a customer on a day, until a release has their sum.
-const VISITS_A_DAY: f64 = 4.0;
 
 /// What the caller may know of a month.
 pub struct Sources<'month> {
-    pub policy: &'month Policy,
+    /// The policy's number of customers, and the areas that it covers.
+    pub people: Option<u32>,
+    pub coverage: &'month [String],
     /// For its loaded days and public lists alone.
     pub snapshot: &'month Snapshot,
     pub codes: &'month Codes,
     pub census: Option<Population>,
-    pub tables: Vec<NewestTable>,
+    pub tables: Vec<PublishedTable>,
     /// Stored answers without conditions, which the caller could repeat for nothing.
     pub answers: Vec<Publication>,
 }
@@ -32,19 +32,20 @@ pub struct Sources<'month> {
 /// The same, ready for forecasts.
 pub struct PublicFigures<'month> {
     pub(super) model: Model<'month>,
-    pub tables: Vec<NewestTable>,
+    pub tables: Vec<PublishedTable>,
     /// Where the number of customers is from.
     pub(super) source: String,
     /// Whether there may be many more customers than it says.
-    pub is_lower_bound: bool,
+    pub(super) is_lower_bound: bool,
 }
 
 impl<'month> PublicFigures<'month> {
     /// `None` if nothing says how many customers there are.
+    #[must_use]
     pub fn of(sources: Sources<'month>) -> Option<Self> {
-        let Sources { policy, snapshot, codes, census, tables, answers } = sources;
+        let Sources { people, coverage, snapshot, codes, census, tables, answers } = sources;
         let geography = &*snapshot.geography;
-        let census = Expected::new(1, geography, census.as_ref(), &policy.coverage);
+        let census = Expected::new(1, geography, census.as_ref(), coverage);
         let members: BTreeMap<_, _> =
             Level::ALL.into_iter().map(|it| (it, geography.members(it))).collect();
         let shares: Vec<f64> = geography
@@ -74,11 +75,11 @@ impl<'month> PublicFigures<'month> {
                 source.get_or_insert_with(|| name(table));
             }
         }
-        let is_lower_bound = source.is_none() && policy.people.is_none();
+        let is_lower_bound = source.is_none() && people.is_none();
         let source = if let Some(source) = source {
             source
         } else {
-            let stated = policy.people.map(|it| (f64::from(it), "the number of customers"));
+            let stated = people.map(|it| (f64::from(it), "the number of customers"));
             let (all, source) = stated.or_else(|| {
                 Some((answers.iter().map(people_at_least).reduce(f64::max)?, "earlier answers"))
             })?;
@@ -95,12 +96,13 @@ impl<'month> PublicFigures<'month> {
         })
     }
 
+    #[must_use]
     pub const fn customers(&self) -> f64 {
         self.model.homes.customers
     }
 }
 
-pub(super) fn name(table: &NewestTable) -> String {
+pub(super) fn name(table: &PublishedTable) -> String {
     format!("released.{} of {}", table.manifest().product, table.manifest().period)
 }
 
@@ -119,10 +121,10 @@ fn people_at_least(answer: &Publication) -> f64 {
 }
 
 /// The published visits of all customers on a day.
-fn visits_a_day(tables: &[NewestTable]) -> Option<f64> {
-    let has_visits = |it: &&NewestTable| {
+fn visits_a_day(tables: &[PublishedTable]) -> Option<f64> {
+    let has_visits = |it: &&PublishedTable| {
         it.view == View::Visit
-            && it.is_whole()
+            && it.release.is_whole()
             && it.record.sums.iter().any(|it| it.measure == Measure::Rows)
     };
     let table = tables.iter().filter(has_visits).min_by_key(|it| it.record.cells_in_code_list)?;

@@ -1,32 +1,21 @@
-//! The people that any cell is expected to have, from where customers live and what people usually do.
+//! Puts any cell of a month into the round figures of `cell.rs`, from where customers live and the public lists.
 //!
-//! A cell is some bins of each of some dimensions. Its people are those who could be there, times the chance that one of
-//! their rows has these bins: of 8,000 residents with 12 visits each, a site with a hundredth of all visits has about 880.
+//! A cell is some bins of each of some dimensions.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
+use super::census::Expected;
 use jiff::civil::Date;
-use planning::policy::Expected;
-use publication::View;
 use publication::amounts::{LENGTH, Ranges};
 use publication::dimension::{Codes, DAY_TYPES, Dimension, Role, UNKNOWN};
+use publication::{Filter, View};
 use reference::Level;
 use vault::Snapshot;
 
-use super::habits::{self, Share, reach};
+use super::cell::{Cell, Leg};
+use super::habits::{self, HOURS_SEEN, STAYS_AT_HOME, Share, reach};
 use super::homes::{Homes, Place};
 use super::sample::float;
-
-/// What people do on a day: stays in their own district, outings, and hours in which their phone is seen.
-const STAYS_AT_HOME: f64 = 1.5;
-const OUTINGS: f64 = 0.6;
-const HOURS_SEEN: f64 = 4.0;
-
-/// The share of people whose place of work or study shows.
-const WORKING: f64 = 0.35;
-
-/// People return to the same sites and places, so n days reach as many of them as n^0.75 unrelated days would.
-const RETURNING: f64 = 0.75;
 
 /// Some bins of one dimension.
 #[derive(Clone)]
@@ -215,54 +204,45 @@ impl Model<'_> {
         };
         let (home, present) =
             (place(Role::Home).or_else(|| place(Role::NightHome)), place(Role::Present));
-        let residents = homes.living_in(home).max(f64::MIN_POSITIVE);
-        let days = scope.days_of(cell).powf(RETURNING);
-        let kinds = Self::share_where(cell, Dimension::divides_districts);
-        let rows = scope.share.times(Self::share_where(cell, |it| {
-            !it.partitions_people() && !it.is_of_sites() && !it.divides_districts()
-        }));
-        let visits = self.visits_a_day * days * Self::share_of_sites(cell);
-        // Those who live in a place and have so many rows there, and the others, who have rows on some of their outings.
-        let there = |at_home: f64, of_outings: f64| {
-            let own = homes.living_in_both(home, present) * kinds.at_home * at_home;
-            let outings = OUTINGS * days * homes.going(home, present) / residents;
-            own + (residents - own) * reach(outings * kinds.elsewhere * of_outings)
+        let (from, to) = (place(Role::Origin), place(Role::Destination));
+        let leg = |at_home: Option<&Place>, away: Option<&Place>| Leg {
+            residents: homes.living_in_both(home, at_home),
+            of_outings: homes.going(at_home.or(home), away)
+                / homes.living_in(at_home.or(home)).max(f64::MIN_POSITIVE),
         };
-        let staying = || {
-            there(
-                1.0 - (-2.0 * STAYS_AT_HOME * days * rows.at_home.powf(1.2)).exp(),
-                rows.elsewhere,
-            )
+        let is_of_rows = |key: Dimension| {
+            !key.partitions_people() && !key.is_of_sites() && !key.divides_districts()
         };
-        let people = match scope.view {
-            View::Subscriber => residents * rows.elsewhere,
-            View::Routine => {
-                rows.elsewhere
-                    * place(Role::Workplace)
-                        .map_or(residents, |work| WORKING * homes.going(home, Some(work)))
+        Cell {
+            view: scope.view,
+            residents: homes.living_in(home),
+            of_people: Self::share_where(cell, Dimension::partitions_people).elsewhere,
+            days: scope.days_of(cell),
+            kinds: Self::share_where(cell, Dimension::divides_districts),
+            rows: scope.share.times(Self::share_where(cell, is_of_rows)),
+            visits_a_day: self.visits_a_day * Self::share_of_sites(cell),
+            living_there: homes.living_in_both(home, present),
+            going_there: homes.going(home, present),
+            going_to_work: place(Role::Workplace).map(|work| homes.going(home, Some(work))),
+            legs: [leg(from, to), leg(to, from)],
+        }
+        .people()
+    }
+
+    /// Whether a condition selects what the model has no figure for: people of an unknown age, home or gender, whom the census
+    /// lacks, or a place that customers may visit although none lives there.
+    pub fn is_blind_to(&self, view: View, filter: &Filter) -> bool {
+        let Filter { dimension, bins } = filter;
+        let parts = self.parts(view, *dimension, [bins.clone()]);
+        let is_near = |sector: usize| self.homes.are_near(&self.snapshot.geography.sectors[sector]);
+        bins.iter().any(|bin| bin == UNKNOWN)
+            || match &parts[0].place {
+                None => dimension.partitions_people() && parts[0].share.elsewhere <= 0.0,
+                Some(place) => {
+                    place.customers <= 0.0
+                        && !dimension.is_home()
+                        && bins.iter().flat_map(|bin| self.sectors(*dimension, bin)).any(is_near)
+                }
             }
-            View::Visit => residents * reach(visits * rows.elsewhere),
-            View::Presence => {
-                there(reach(HOURS_SEEN * days * rows.elsewhere), (2.0 * rows.elsewhere).min(1.0))
-            }
-            View::LocatedVisit => there(
-                reach(visits * rows.elsewhere),
-                reach(0.2 * visits / days.max(1.0) * rows.elsewhere),
-            ),
-            View::StaySite => staying() * reach(visits),
-            View::Trip => {
-                let (from, to) = (place(Role::Origin), place(Role::Destination));
-                // Most trips leave home or return to it.
-                let with_home_at = |own: Option<&Place>, other: Option<&Place>| {
-                    let share = homes.going(own.or(home), other)
-                        / homes.living_in(own.or(home)).max(f64::MIN_POSITIVE);
-                    homes.living_in_both(home, own) * reach(OUTINGS * days * share * rows.elsewhere)
-                };
-                let (out, back) = (with_home_at(from, to), with_home_at(to, from));
-                out + back - out * back / residents
-            }
-            _ => staying(),
-        };
-        people * Self::share_where(cell, Dimension::partitions_people).elsewhere
     }
 }

@@ -10,20 +10,13 @@ use publication::dimension::Dimension;
 use publication::pools::Pools;
 use publication::{ALL, Publication, View};
 
-use super::{PoolBasis, have_same_places};
-use crate::policy::margins::float;
-
-/// The visitors of a place for each of its residents, while no release tells.
-const VISITORS_EACH: f64 = 2.0;
-
-/// The share of residents who commute to another district.
-const COMMUTERS: f64 = 0.35;
-
-/// A hidden cell is taken to have at most this part of its threshold.
-const OF_THRESHOLD: f64 = 0.7;
+use super::cell::visitors_each;
+use super::habits::{WORKING, nearness};
+use super::published::hidden_at_most;
+use super::sample::float;
 
 /// The forecasts of one table.
-pub(super) struct Gravity<'own> {
+pub struct Pairs<'own> {
     view: View,
     plain: &'own Pools,
     /// By the position of a place.
@@ -36,45 +29,35 @@ pub(super) struct Gravity<'own> {
     earlier: Option<EarlierTable<'own>>,
 }
 
-struct EarlierTable<'own> {
+/// What the same table published in an earlier month.
+pub struct EarlierTable<'own> {
     pools: &'own Pools,
     /// The people in the busiest cell of each published slot, by its labels.
     people: BTreeMap<Vec<&'own str>, f64>,
-    threshold: f64,
+    hidden_at_most: f64,
 }
 
-impl<'own> Gravity<'own> {
+impl<'own> Pairs<'own> {
     /// For a table with the places of `plain`, and so many cells for each pair.
     pub fn new(
         view: View,
-        table: &'own str,
         plain: &'own Pools,
-        basis: &'own PoolBasis,
+        of_residents: Option<&Publication>,
+        of_visitors: Option<&Publication>,
+        earlier: Option<EarlierTable<'own>>,
         cells: f64,
     ) -> Self {
-        let mut residents = people_by_place(basis.residents.as_ref(), Dimension::District, plain);
-        let mut visitors = people_by_place(basis.visitors.as_ref(), Dimension::PresentIn, plain);
-        let earlier = basis.earlier.as_ref().and_then(|(release, pools)| {
-            let pools = pools.tables.get(table).filter(|it| have_same_places(it, plain))?;
-            let mut people = BTreeMap::new();
-            for (labels, row) in release.sheet.level(table, &[plain.near, plain.far]) {
-                let most = people.entry(labels).or_default();
-                *most = row.people.map_or(0.0, |it| float(it.value)).max(*most);
-            }
-            let record = release.manifest.marginals.iter().find(|it| it.name == table)?;
-            Some(EarlierTable { pools, people, threshold: float(record.threshold) })
-        });
-        if basis.residents.is_none() {
+        let mut residents = people_by_place(of_residents, Dimension::District, plain);
+        let mut visitors = people_by_place(of_visitors, Dimension::PresentIn, plain);
+        if of_residents.is_none() {
             // All places count alike then, and only the table's own figures give them a size.
             residents.fill(1.0);
         }
-        let lacks_residents = basis
-            .visitors
-            .as_ref()
-            .is_some_and(|it| it.manifest.properties().counts_non_residents());
+        let lacks_residents =
+            of_visitors.is_some_and(|it| it.manifest.properties().counts_non_residents());
         for (stayed, residents) in visitors.iter_mut().zip(&residents) {
             if *stayed <= 0.0 {
-                *stayed = VISITORS_EACH * residents;
+                *stayed = visitors_each() * residents;
             } else if !lacks_residents {
                 *stayed = (*stayed - residents).max(*stayed / 10.0);
             }
@@ -97,8 +80,8 @@ impl<'own> Gravity<'own> {
             (self.plain.places(), self.residents[near], self.visitors[near]);
         // People come from the partner's homes, or go there from their own.
         let (coming, going) = match self.view {
-            View::Routine => (0.0, COMMUTERS * residents),
-            View::Trip => (visitors, VISITORS_EACH * residents),
+            View::Routine => (0.0, WORKING * residents),
+            View::Trip => (visitors, visitors_each() * residents),
             _ => (visitors, 0.0),
         };
         if coming + going <= 0.0 {
@@ -125,7 +108,17 @@ impl<'own> Gravity<'own> {
     }
 }
 
-impl EarlierTable<'_> {
+impl<'own> EarlierTable<'own> {
+    pub fn read(release: &'own Publication, table: &'own str, pools: &'own Pools) -> Option<Self> {
+        let mut people = BTreeMap::new();
+        for (labels, row) in release.sheet.level(table, &[pools.near, pools.far]) {
+            let most = people.entry(labels).or_default();
+            *most = row.people.map_or(0.0, |figure| float(figure.value)).max(*most);
+        }
+        let record = release.manifest.marginals.iter().find(|record| record.name == table)?;
+        Some(Self { pools, people, hidden_at_most: hidden_at_most(record) })
+    }
+
     /// Scales the partners of each slot so that they add up to what it had.
     fn fit(&self, near: usize, partners: &mut [(usize, f64)]) {
         let mut by_slot = BTreeMap::<Option<usize>, Vec<&mut f64>>::new();
@@ -138,18 +131,12 @@ impl EarlierTable<'_> {
             };
             let forecast = members.iter().map(|people| **people).sum::<f64>().max(f64::EPSILON);
             let published = self.people.get(&vec![place.as_str(), partner.as_str()]).copied();
-            let factor =
-                published.unwrap_or(forecast.min(OF_THRESHOLD * self.threshold)) / forecast;
+            let factor = published.unwrap_or(forecast.min(self.hidden_at_most)) / forecast;
             for people in members {
                 *people *= factor;
             }
         }
     }
-}
-
-/// It falls with the power 1.5 within a town, and much faster beyond 20 km.
-fn nearness(km: f64) -> f64 {
-    1.0 / ((1.0 + km) * (1.0 + km).sqrt() * (1.0 + (km / 20.0).powi(2)))
 }
 
 /// The published people of each place, in a table by that level alone; 0 where there are none.

@@ -1,8 +1,8 @@
 //! The expected people of each group of one table of a question, after its conditions and cohorts.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
-use planning::plan::{Family, Marginal, PrivatePlan};
+use crate::plan::{Family, Marginal, PrivatePlan};
 use publication::amounts::{filters_of_rows, total_of};
 use publication::dimension::Dimension;
 use publication::{Cohort, Filter, JointFilter, View};
@@ -12,12 +12,18 @@ use super::figures::{self, PublicFigures};
 use super::habits::{self, Share};
 use super::model::{Model, Part, Scope};
 use super::sample::{combinations, float};
-use crate::price::Priced;
 
 /// The most cells of a table that are looked at.
-pub const CELLS_MAX: usize = 3_000;
+const CELLS_MAX: usize = 3_000;
+
+/// The bins that are read from a table, for the dimensions of which not all are.
+pub type BinsRead = BTreeMap<Dimension, BTreeSet<String>>;
 
 pub struct ExpectedTable {
+    /// The people of its largest group, which a sample may lack.
+    pub largest: f64,
+    /// Whether no release tells of its rows, or of those of a cohort.
+    pub rests_on_habits: bool,
     /// The people of the groups that were asked for, or of a sample of them; the largest first.
     pub groups: Vec<f64>,
     /// The people in any of them.
@@ -30,19 +36,18 @@ pub struct ExpectedTable {
 impl ExpectedTable {
     /// Adds the releases that it uses to `sources`.
     pub fn of(
-        priced: &Priced,
+        plan: &PrivatePlan,
         family: &Family,
         marginal: &Marginal,
+        read: Option<&BinsRead>,
         figures: &PublicFigures<'_>,
         sources: &mut BTreeSet<String>,
     ) -> Self {
-        let (plan, model) = (&priced.plan, &figures.model);
+        let model = &figures.model;
         let (view, selection, by) =
             (plan.view, plan.selection(), PrivatePlan::dimensions(family, marginal));
-        let mut axes: Vec<Vec<Part>> = by
-            .iter()
-            .map(|it| model.parts(view, *it, groups(priced, &marginal.name, *it)))
-            .collect();
+        let mut axes: Vec<Vec<Part>> =
+            by.iter().map(|it| model.parts(view, *it, groups(plan, read, *it))).collect();
         // A condition on the groups themselves decides each of them; any other thins all alike.
         let deciding =
             selection.joint.as_ref().filter(|it| it.dimensions().all(|it| by.contains(&it)));
@@ -53,29 +58,39 @@ impl ExpectedTable {
             filters,
             selection.joint.as_ref().filter(|_| deciding.is_none()),
             &by,
+            zones_of(&plan.filters),
         );
         let mut cohorts: Vec<_> = selection
             .cohorts
             .iter()
             .map(|it| {
-                (it, Selected::new(figures, it.view, filters_of_rows(it), it.joint.as_ref(), &[]))
+                (
+                    it,
+                    Selected::new(
+                        figures,
+                        it.view,
+                        filters_of_rows(it),
+                        it.joint.as_ref(),
+                        &[],
+                        zones_of(&it.filters),
+                    ),
+                )
             })
             .collect();
         sources.extend(own.corrections.iter().map(|it| figures::name(it.table)));
         let possible = axes.iter_mut().map(|it| own.keep_possible(it, model)).product::<f64>();
         let lengths: Vec<usize> = axes.iter().map(Vec::len).collect();
         let all = lengths.iter().product::<usize>().max(1);
-        let (mut groups, mut uncorrected) = (Vec::new(), 0.0);
-        for (_, positions) in combinations(&lengths, CELLS_MAX) {
+        let mut group_at = |positions: Vec<usize>| {
             let cell: Vec<&Part> = axes
                 .iter()
-                .zip(positions)
-                .map(|(axis, at)| &axis[at])
+                .zip(&positions)
+                .map(|(axis, at)| &axis[*at])
                 .chain(&own.filters)
                 .collect();
             // Days that are not loaded are no groups.
             if view != View::Subscriber && own.scope.days_of(&cell) < 1.0 {
-                continue;
+                return None;
             }
             let people = if deciding.is_none_or(|it| holds(it, &by, &cell)) {
                 model.people(&own.scope, &cell)
@@ -85,8 +100,27 @@ impl ExpectedTable {
             let factors = own.corrections.iter_mut().map(|it| it.factor(&cell, all));
             let members =
                 cohorts.iter_mut().map(|(cohort, rows)| rows.members(cohort, &cell, model));
-            groups.push(people * factors.chain(members).product::<f64>());
-            uncorrected += people;
+            Some(Group {
+                positions,
+                people: people * factors.chain(members).product::<f64>(),
+                uncorrected: people,
+            })
+        };
+        let sample: Vec<Group> = combinations(&lengths, CELLS_MAX)
+            .filter_map(|(_, positions)| group_at(positions))
+            .collect();
+        let uncorrected: f64 = sample.iter().map(|group| group.uncorrected).sum();
+        let mut groups: Vec<f64> = sample.iter().map(|group| group.people).collect();
+        let mut largest = Group::largest(sample);
+        // From the largest of the sample, each axis in turn is searched for a larger group.
+        for (axis, length) in lengths.iter().enumerate().filter(|_| all > CELLS_MAX) {
+            let Some(start) = largest else { break };
+            let along = (0..*length).filter_map(|at| {
+                let mut positions = start.positions.clone();
+                positions[axis] = at;
+                group_at(positions)
+            });
+            largest = Group::largest(along);
         }
         groups.sort_by(|one, other| other.total_cmp(one));
         let united = |(dimension, axis): (&Dimension, &Vec<Part>)| {
@@ -102,6 +136,9 @@ impl ExpectedTable {
         let scale = float(all) / float(all.min(CELLS_MAX));
         let groups_a_person = (scale * uncorrected / in_any.max(1.0)).max(1.0);
         Self {
+            rests_on_habits: own.rests_on_habits()
+                || cohorts.iter().any(|(_, rows)| rows.rests_on_habits()),
+            largest: largest.map_or(0.0, |group| group.people),
             people: scale * groups.iter().sum::<f64>() / groups_a_person,
             asked: float(groups.len()) / possible.max(f64::MIN_POSITIVE),
             groups,
@@ -120,6 +157,20 @@ impl ExpectedTable {
     }
 }
 
+struct Group {
+    /// Its position on each axis.
+    positions: Vec<usize>,
+    people: f64,
+    /// By the model alone.
+    uncorrected: f64,
+}
+
+impl Group {
+    fn largest(groups: impl IntoIterator<Item = Self>) -> Option<Self> {
+        groups.into_iter().max_by(|one, other| one.people.total_cmp(&other.people))
+    }
+}
+
 /// The rows of a view that some conditions leave.
 struct Selected<'all> {
     scope: Scope,
@@ -134,6 +185,7 @@ impl<'all> Selected<'all> {
         filters: impl Iterator<Item = &'plan Filter>,
         joint: Option<&JointFilter>,
         by: &[Dimension],
+        zones: &[String],
     ) -> Self {
         let model = &figures.model;
         let filters: Vec<Part> =
@@ -144,8 +196,13 @@ impl<'all> Selected<'all> {
         Self {
             scope,
             filters,
-            corrections: Correction::all(model, &figures.tables, view, &dimensions),
+            corrections: Correction::all(model, &figures.tables, view, &dimensions, zones),
         }
+    }
+
+    fn rests_on_habits(&self) -> bool {
+        self.scope.view != View::Subscriber
+            && self.corrections.iter().all(|correction| correction.table.view == View::Subscriber)
     }
 
     /// Drops the places that can have nobody, so that a sample finds the others; returns the share that remains.
@@ -180,17 +237,20 @@ impl<'all> Selected<'all> {
     }
 }
 
+fn zones_of(filters: &[Filter]) -> &[String] {
+    filters
+        .iter()
+        .find(|filter| filter.dimension == Dimension::Zone)
+        .map_or(&[], |filter| &filter.bins)
+}
+
 /// The bins of each group of a dimension that is read from a table.
-fn groups(priced: &Priced, table: &str, dimension: Dimension) -> Vec<Vec<String>> {
-    if let Some(merge) = priced.plan.selection().merge(dimension) {
+fn groups(plan: &PrivatePlan, read: Option<&BinsRead>, dimension: Dimension) -> Vec<Vec<String>> {
+    if let Some(merge) = plan.selection().merge(dimension) {
         return merge.groups.clone();
     }
-    let only = priced
-        .readings
-        .values()
-        .find(|it| it.table == table)
-        .and_then(|it| it.only.get(&dimension));
-    let labels = priced.plan.codes.list(dimension).labels().iter();
+    let only = read.and_then(|bins| bins.get(&dimension));
+    let labels = plan.codes.list(dimension).labels().iter();
     labels
         .filter(|it| only.is_none_or(|only| only.contains(*it)))
         .map(|it| vec![it.clone()])

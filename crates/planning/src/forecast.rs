@@ -1,34 +1,43 @@
-//! Forecasts from public and published figures what a question would publish, before anything is charged.
+//! Forecasts from public and published figures how many people a cell has, before anything is charged.
 //!
-//! (1) A model gives the people of each cell (`model.rs`), and readable releases correct it (`correction.rs`). (2) A cell
-//! is published if its noisy count reaches the threshold, at the bound that so many cells a person would get.
+//! One formula (`cell.rs`) over one set of habits (`habits.rs`) serves all who ask:
+//! - prices, dry runs and refusals ask for each group of a question (`table.rs`), which releases correct (`correction.rs`);
+//! - the allocation asks for the typical cell of a table that has no release yet (`typical.rs`);
+//! - pools ask for the pairs of a place (`pairs.rs`).
+//!
+//! A cell is published if its noisy count reaches the threshold, at the bound that so many cells a person would get.
 //! This module reads no rows of people. Source: privacy model §15.
 
+mod cell;
+pub(crate) mod census;
 mod correction;
 mod figures;
 mod habits;
 mod homes;
 mod model;
+pub(crate) mod pairs;
+mod published;
 mod sample;
 mod table;
+pub(crate) mod typical;
 
 use std::collections::BTreeSet;
 
-use planning::plan::{Family, Marginal, PrivatePlan};
-use planning::policy::chance;
-use privacy::{CellLimit, NormClass, Rho};
+use crate::plan::{Family, Marginal, PrivatePlan};
+use privacy::{AmountClass, CellLimit, NormClass, Rho};
 use publication::View;
 
+use self::census::chance;
 pub use self::figures::{PublicFigures, Sources};
+pub use self::published::{PublishedTable, ReadableRelease};
 use self::sample::float;
-use self::table::{CELLS_MAX, ExpectedTable};
-use crate::error::Result;
-use crate::price::Priced;
+use self::table::{BinsRead, ExpectedTable};
+use error::Result;
 
 const Z95: f64 = 1.96;
 
 /// A measured bound on a person's cells, or on a person's amounts, is about so many times their mean.
-const BOUND_OVER_MEAN: f64 = 2.0;
+pub(crate) const BOUND_OVER_MEAN: f64 = 2.0;
 
 /// A few people browse far more than most, so sums of visits err so many times as much as those of stays and trips.
 const TAIL_OF_VISITS: f64 = 3.0;
@@ -38,18 +47,41 @@ pub struct Forecast {
     tables: Vec<ExpectedTable>,
     /// A description of its sources.
     pub source: String,
+    /// Whether there may be any number of people more than it says: nothing public tells of them.
+    pub is_lower_bound: bool,
 }
 
 impl Forecast {
-    pub fn of(priced: &Priced, figures: &PublicFigures<'_>) -> Self {
+    /// `read` gives the bins that the question reads from a table, by its name.
+    pub fn of<'bins>(
+        plan: &PrivatePlan,
+        read: impl Fn(&str) -> Option<&'bins BinsRead>,
+        figures: &PublicFigures<'_>,
+    ) -> Self {
         let mut sources = BTreeSet::from([figures.source.clone()]);
-        let table =
-            |(family, marginal)| ExpectedTable::of(priced, family, marginal, figures, &mut sources);
-        let tables = priced.plan.marginals().map(table).collect();
-        Self { tables, source: Vec::from_iter(sources).join(", ") + " and the population" }
+        let tables = plan
+            .marginals()
+            .map(|(family, table)| {
+                ExpectedTable::of(plan, family, table, read(&table.name), figures, &mut sources)
+            })
+            .collect();
+        let is_blind =
+            plan.filters.iter().any(|filter| figures.model.is_blind_to(plan.view, filter));
+        Self {
+            tables,
+            source: Vec::from_iter(sources).join(", ") + " and the population",
+            is_lower_bound: figures.is_lower_bound || is_blind,
+        }
+    }
+
+    /// By what factor its groups may well be larger. Habits alone know no town centre and no popular site.
+    #[must_use]
+    pub fn doubt(&self) -> f64 {
+        if self.tables.iter().any(|table| table.rests_on_habits) { 5.0 } else { 1.0 }
     }
 
     /// A plan of the question with the bound on a person's cells that its measurement is expected to find.
+    #[must_use]
     pub fn bounded(&self, plan: &PrivatePlan) -> PrivatePlan {
         let cells =
             BOUND_OVER_MEAN * self.tables.iter().map(|it| it.groups_a_person).fold(1.0, f64::max);
@@ -76,16 +108,24 @@ impl Forecast {
         Ok(shown / groups.max(1.0))
     }
 
-    /// The expected people of the largest group; of all groups together if only a sample was looked at.
-    pub fn largest(&self) -> f64 {
-        let of_table = |it: &ExpectedTable| {
-            if it.groups.len() < CELLS_MAX / 2 {
-                it.groups.first().copied()
-            } else {
-                Some(it.people)
-            }
-        };
-        self.tables.iter().filter_map(of_table).fold(0.0, f64::max)
+    /// The expected people of the largest group, over those that a figure of a [`Self::bounded`] plan needs. That figure is a
+    /// sum if `needs_sum`, which takes a larger group than its people do.
+    ///
+    /// # Errors
+    /// As [`Self::shown`].
+    pub fn headroom(&self, plan: &PrivatePlan, needs_sum: bool) -> Result<f64> {
+        let mut most = 0.0_f64;
+        for ((family, marginal), table) in plan.marginals().zip(&self.tables) {
+            let threshold = float(plan.mechanism(family, marginal)?.ordinary().threshold);
+            // A sum is published from so many times the bound on a person's amounts.
+            let bounds = marginal.sums.iter().filter(|_| needs_sum).filter_map(|sum| {
+                plan.clipped_sum(marginal, sum).ok()?.least(AmountClass::holding(1)).ok()
+            });
+            let for_sum =
+                bounds.min().map_or(0.0, float) * BOUND_OVER_MEAN * table.groups_a_person.sqrt();
+            most = most.max(table.largest / threshold.max(for_sum));
+        }
+        Ok(most)
     }
 
     /// Half of the widest interval of a [`Self::bounded`] plan over its number, in the largest groups that together have
