@@ -38,10 +38,6 @@ mod guarded {
     pub const STALLED: std::time::Duration = std::time::Duration::from_secs(60);
 }
 
-mod limits {
-    pub struct Held;
-}
-
 /// Stands in for the wording of errors, which needs the statuses of HTTP and gRPC.
 mod wrong {
     use pgwire::error::ErrorInfo;

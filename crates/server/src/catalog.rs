@@ -37,7 +37,7 @@ use query::{Database, Names, Taking, allowed, as_postgresql, parameter_types};
 use self::relations::Relations;
 pub use self::relations::Shown;
 pub use self::rewrite::Surroundings;
-pub use self::settings::{FRESH, INTERVALS, RANGES, SETTINGS, WEIGHTED, WITHIN, flag};
+pub use self::settings::{FRESH, INTERVALS, PERIOD, RANGES, SETTINGS, WEIGHTED, WITHIN, flag};
 
 /// 16: the version that the protocol and the catalog follow.
 pub const SERVER_VERSION: &str = "16.6";

@@ -1,7 +1,7 @@
 //! Arrow Flight SQL: statements, prepared statements and metadata calls.
 //!
 //! Only logins are kept between calls: a handle is the statement itself, with its bound values. The database, the
-//! purpose and the options are call headers (`database`, `purpose`, `fresh`, `intervals`, `ranges`, `weighted`,
+//! purpose and the options are call headers (`database`, `purpose`, `fresh`, `intervals`, `ranges`, `weighted`, `period`,
 //! `within`). Source: interfaces §9; Arrow Flight SQL.
 
 mod admission;
@@ -56,7 +56,7 @@ use crate::numeric::{rows_with_doubles, with_doubles};
 use crate::postgres::client::{self, Wrong};
 use crate::postgres::wrong;
 use crate::service::rows::Answer;
-use crate::service::{Asker, Login, Service};
+use crate::service::{Asker, Call, Login, Service, month};
 use crate::{body, statuses, web};
 
 type Got = Response<<Answers as FlightService>::DoGetStream>;
@@ -106,16 +106,16 @@ impl Handle {
 impl Answers {
     async fn columns(
         &self,
-        asker: &Asker,
+        call: &Call,
         sql: &str,
     ) -> Answered<(SchemaRef, Vec<Option<DataType>>)> {
-        let described = client::described(self.service, asker, sql).await;
+        let described = client::described(self.service, call, sql).await;
         let (columns, parameters) = described.map_err(|it| refused(&it))?;
         Ok((with_doubles(&columns), parameters))
     }
 
-    async fn rows(&self, asker: &Asker, sql: &str) -> Answered<Got> {
-        let told = client::read(self.service, asker, sql.to_owned()).await;
+    async fn rows(&self, call: &Call, sql: &str) -> Answered<Got> {
+        let told = client::read(self.service, call, sql.to_owned()).await;
         let Answer { rows, notices } = told.map_err(|it| refused(&it))?;
         let schema = with_doubles(&rows.schema);
         let rows = rows.map(|it| {
@@ -131,6 +131,18 @@ impl Answers {
         }
         Ok(got)
     }
+}
+
+/// The caller of a statement, and the month that the call states.
+fn call<T>(request: &Request<T>) -> Answered<Call> {
+    let period = request
+        .metadata()
+        .get("period")
+        .map(|value| String::from_utf8_lossy(value.as_encoded_bytes()));
+    Ok(Call {
+        asker: asker(request)?,
+        period: month(&period.unwrap_or_default()).map_err(|cause| status(&cause))?,
+    })
 }
 
 /// The caller, database and purpose that a call states.
@@ -290,8 +302,8 @@ impl FlightSqlService for Answers {
         query: CommandStatementQuery,
         request: Request<FlightDescriptor>,
     ) -> Answered<Response<FlightInfo>> {
-        let asker = asker(&request)?;
-        let (schema, _) = self.columns(&asker, &query.query).await?;
+        let call = call(&request)?;
+        let (schema, _) = self.columns(&call, &query.query).await?;
         let handle = Handle { sql: query.query, bound: true, columns: String::new() };
         let statement_handle = handle.bytes()?;
         let ticket = TicketStatementQuery { statement_handle }.as_any();
@@ -303,8 +315,8 @@ impl FlightSqlService for Answers {
         ticket: TicketStatementQuery,
         request: Request<Ticket>,
     ) -> Answered<Got> {
-        let asker = asker(&request)?;
-        self.rows(&asker, &Handle::of(&ticket.statement_handle)?.sql).await
+        let call = call(&request)?;
+        self.rows(&call, &Handle::of(&ticket.statement_handle)?.sql).await
     }
 
     async fn do_action_create_prepared_statement(
@@ -312,9 +324,9 @@ impl FlightSqlService for Answers {
         query: ActionCreatePreparedStatementRequest,
         request: Request<Action>,
     ) -> Answered<ActionCreatePreparedStatementResult> {
-        let asker = asker(&request)?;
+        let call = call(&request)?;
         let sql = numbered(&query.query);
-        let (schema, parameters) = self.columns(&asker, &sql).await?;
+        let (schema, parameters) = self.columns(&call, &sql).await?;
         let fields = parameters.iter().zip(1..).map(|(of, at)| {
             Field::new(format!("${at}"), of.clone().unwrap_or(DataType::Utf8), true)
         });
@@ -332,7 +344,7 @@ impl FlightSqlService for Answers {
         query: CommandPreparedStatementQuery,
         request: Request<PeekableFlightDataStream>,
     ) -> Answered<DoPutPreparedStatementResult> {
-        let asker = asker(&request)?;
+        let call = call(&request)?;
         let handle = Handle::of(&query.prepared_statement_handle)?;
         let (mut values, mut messages) = (Values::default(), request.into_inner());
         while let Some(message) = messages.try_next().await? {
@@ -344,7 +356,7 @@ impl FlightSqlService for Answers {
         let columns = if handle.bound {
             handle.columns
         } else {
-            STANDARD.encode(ipc(&self.columns(&asker, &sql).await?.0)?)
+            STANDARD.encode(ipc(&self.columns(&call, &sql).await?.0)?)
         };
         let handle = Handle { sql, bound: true, columns }.bytes()?;
         Ok(DoPutPreparedStatementResult { prepared_statement_handle: Some(handle) })
@@ -368,12 +380,12 @@ impl FlightSqlService for Answers {
         query: CommandPreparedStatementQuery,
         request: Request<Ticket>,
     ) -> Answered<Got> {
-        let asker = asker(&request)?;
+        let call = call(&request)?;
         let handle = Handle::of(&query.prepared_statement_handle)?;
         if !handle.bound {
             return Err(Status::invalid_argument("the statement has parameters without values"));
         }
-        self.rows(&asker, &handle.sql).await
+        self.rows(&call, &handle.sql).await
     }
 
     async fn do_action_close_prepared_statement(

@@ -154,6 +154,10 @@ struct Asked {
     /// Whether counts and sums are of the adult population, and not of customers.
     #[serde(default)]
     weighted: Option<bool>,
+    /// The month of questions that name no day; the newest of the agreement by default.
+    #[serde(default)]
+    #[schema(example = "2026-10")]
+    period: Option<String>,
     /// The required accuracy: half the width of the 95 % interval, in people, as `200` or `2% of 10000`. Lower accuracy costs less.
     #[serde(default)]
     #[schema(example = "200", value_type = Option<String>)]
@@ -221,8 +225,8 @@ async fn query(State(service): Served, caller: Caller, request: Request) -> Answ
         weighted: asked.weighted,
         within: within.as_deref(),
     };
-    let asker = caller.asker(login, said)?;
-    let told = client::read(service, &asker, sql).await?;
+    let call = caller.call(caller.asker(login, said)?, asked.period.as_deref())?;
+    let told = client::read(service, &call, sql).await?;
     answer::response(told, format)
 }
 

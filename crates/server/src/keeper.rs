@@ -98,6 +98,16 @@ macro_rules! compare_day_with_time {
     ) };
 }
 
+/// Lets days or an interval be added to that text, or taken from it.
+#[rustfmt::skip]
+macro_rules! shift_day {
+    ($name:literal, $operator:literal, $by:literal, $result:literal) => { concat!(
+        "CREATE FUNCTION pg_catalog.day_", $name, "(text, ", $by, ") RETURNS ", $result, " LANGUAGE sql STABLE AS ",
+        "$$SELECT nullif($1, 'all')::date ", $operator, " $2$$\n",
+        "CREATE OPERATOR pg_catalog.", $operator, " (LEFTARG = text, RIGHTARG = ", $by, ", FUNCTION = day_", $name, ")\n",
+    ) };
+}
+
 /// Lets a function of a field and a time, such as `date_trunc`, take that text too.
 #[rustfmt::skip]
 macro_rules! field_of_day {
@@ -119,6 +129,10 @@ const MADE: [(&str, &str); 2] = [
             compare_day_with_time!("le", "<="),
             compare_day_with_time!("gt", ">"),
             compare_day_with_time!("ge", ">="),
+            shift_day!("plus", "+", "integer", "date"),
+            shift_day!("minus", "-", "integer", "date"),
+            shift_day!("plus", "+", "interval", "timestamp"),
+            shift_day!("minus", "-", "interval", "timestamp"),
             field_of_day!("date_trunc", "timestamp"),
             field_of_day!("date_part", "float8"),
             "CREATE FUNCTION pg_catalog.extract(text, text) RETURNS numeric LANGUAGE sql STABLE AS ",
@@ -144,6 +158,7 @@ ALTER ROLE ALL SET quorate.fresh = off
 ALTER ROLE ALL SET quorate.intervals = off
 ALTER ROLE ALL SET quorate.ranges = off
 ALTER ROLE ALL SET quorate.weighted = off
+ALTER ROLE ALL SET quorate.period = ''
 ALTER ROLE ALL SET quorate.within = ''
 COMMENT ON DATABASE quorate IS 'released tables: free'
 COMMENT ON DATABASE protected IS 'views of people: questions are charged'

@@ -28,6 +28,7 @@ use engine::run::{Partner, Party, Run};
 use error::{Code, Error, Kind, Result};
 use planning::policy::Within;
 use privacy::Budget;
+use publication::Period;
 use query::{
     Answer, Database, Decision, Described, Free, Paying, QuerySession, Released, SnapshotCache,
     Text, check_text,
@@ -41,7 +42,9 @@ use self::idle::IdleSessions;
 pub use self::login::{Login, Reader, Refused};
 use self::recent::{Findings, RecentStatements, Shared, shared};
 pub use self::ticks::pace;
-use crate::catalog::{FRESH, INTERVALS, RANGES, SETTINGS, Shown, Surroundings, WEIGHTED, WITHIN};
+use crate::catalog::{
+    FRESH, INTERVALS, PERIOD, RANGES, SETTINGS, Shown, Surroundings, WEIGHTED, WITHIN,
+};
 use crate::limits::{Limits, Reading};
 use crate::metrics::Metrics;
 use crate::postmasters::{self, Postmaster, Postmasters, Programs, Readable};
@@ -134,12 +137,20 @@ pub struct Asks {
     pub anybody: bool,
     /// Whether one computes with its answers, beyond selecting, sorting and comparing them.
     pub computes: bool,
+    /// The month that their questions without days take from the others.
+    pub(crate) month_of_customers: Option<Period>,
 }
 
 impl Asks {
     fn of(decisions: &[Shared<Decision>]) -> Self {
         let questions = || decisions.iter().filter(|it| it.asks());
-        Self { anybody: questions().next().is_some(), computes: questions().any(|it| it.computes) }
+        Self {
+            anybody: questions().next().is_some(),
+            computes: questions().any(|it| it.computes),
+            month_of_customers: Decision::month_of_customers(
+                decisions.iter().map(|decision| &***decision),
+            ),
+        }
     }
 }
 
@@ -161,6 +172,39 @@ impl Surroundings for Asker {
             name => SETTINGS.iter().find(|it| it.0 == name).map(|it| it.1.to_owned()),
         }
     }
+}
+
+/// The caller of one request over HTTP or Flight SQL, and the month that it chose.
+#[derive(Clone, PartialEq, Eq)]
+pub struct Call {
+    pub asker: Asker,
+    pub period: Option<Period>,
+}
+
+impl Surroundings for Call {
+    fn user(&self) -> String {
+        self.asker.user()
+    }
+
+    fn setting(&self, name: &str) -> Option<String> {
+        self.period
+            .filter(|_| name == PERIOD)
+            .map(|month| month.to_string())
+            .or_else(|| self.asker.setting(name))
+    }
+}
+
+/// The month that a setting or a header names; none if it is empty.
+pub fn month(text: &str) -> Result<Option<Period>> {
+    let wrong = || {
+        Error::policy(Code::Q13, format!("the period `{text}` is not a month"))
+            .remedy("write year and month, such as 2026-10")
+    };
+    (!text.is_empty()).then(|| text.parse().map_err(|_| wrong())).transpose()
+}
+
+fn month_of(session: &dyn Surroundings) -> Result<Option<Period>> {
+    month(&session.setting(PERIOD).unwrap_or_default())
 }
 
 impl Service {
@@ -341,12 +385,12 @@ impl Service {
             return Ok((columns.ok_or_else(stopped)?, parameters));
         }
         let may_have_parameters = text.sql().contains('$');
-        let Checked { asker, findings } = self.plan(asker, text).await?;
+        let Checked { asker, findings } = self.plan(asker, month_of(around)?, text).await?;
         if !may_have_parameters && let Some(decision) = findings.free()? {
             return Ok((decision.columns(), Vec::new()));
         }
         self.in_session(asker.database, findings.partner.clone(), move |session| {
-            let session = with_settings(session, &asker);
+            let session = with_settings(session, &asker, findings.period);
             if may_have_parameters {
                 return session.columns(&findings.parsed);
             }
@@ -360,12 +404,23 @@ impl Service {
     /// # Errors
     /// The refusal of the first statement that is refused.
     pub async fn asks(&'static self, asker: &Asker, all: Vec<String>) -> Result<Asks> {
+        self.asks_in(asker, asker, all).await
+    }
+
+    /// The same in a session, which may have chosen a month.
+    pub(crate) async fn asks_in(
+        &'static self,
+        asker: &Asker,
+        around: &(dyn Surroundings + Sync),
+        all: Vec<String>,
+    ) -> Result<Asks> {
+        let period = month_of(around)?;
         let _turn = self.limits.turn(asker.user.name.as_str()).await;
         let mut asker = self.still(asker)?;
         let mut statements = Vec::new();
         for sql in all {
             let text = self.read_text(&asker, sql).await?;
-            let checked = self.plan(asker, text).await?;
+            let checked = self.plan(asker, period, text).await?;
             asker = checked.asker;
             statements.push(checked.findings);
         }
@@ -376,7 +431,7 @@ impl Service {
         }
         let partner = self.partner(&asker)?;
         self.in_session(asker.database, partner, move |session| {
-            let session = with_settings(session, &asker);
+            let session = with_settings(session, &asker, period);
             let all =
                 statements.iter().map(|it| it.decide(&session)).collect::<Result<Vec<_>>>()?;
             session.affords_all(all.iter().map(|it| &***it))?;
@@ -419,7 +474,7 @@ impl Service {
             let (schema, rows, held) = self.rows(asker.user.name.as_str(), &task).await?;
             return Ok(Told { schema, rows, notices: Vec::new(), charged: false, held });
         }
-        self.answer(asker, text, turn).await
+        self.answer(asker, month_of(around)?, text, turn).await
     }
 
     /// Waits until a user's text may be parsed: one at a time, so that many long ones delay nobody else.
@@ -436,8 +491,13 @@ impl Service {
 
     /// Plans a statement in an isolated worker before it is planned here. Then looks up the caller and the partner
     /// again, because it may have waited for a worker.
-    async fn plan(&'static self, asker: Asker, text: Text) -> Result<Checked> {
-        let circumstances = self.circumstances(&asker, text.sql()).await?;
+    async fn plan(
+        &'static self,
+        asker: Asker,
+        period: Option<Period>,
+        text: Text,
+    ) -> Result<Checked> {
+        let circumstances = self.circumstances(&asker, period, text.sql()).await?;
         if let Some(findings) = circumstances.as_ref().and_then(|now| self.recent.find(now)) {
             return Ok(Checked { asker, findings });
         }
@@ -462,8 +522,8 @@ impl Service {
             }
         }
         let asker = self.still(&asker)?;
-        let circumstances = self.circumstances(&asker, &sql).await?;
-        let findings = Findings::new(self.partner(&asker)?, parsed);
+        let circumstances = self.circumstances(&asker, period, &sql).await?;
+        let findings = Findings::new(self.partner(&asker)?, period, parsed);
         if let Some(now) = circumstances {
             self.recent.add(now, &findings);
         }
@@ -481,7 +541,7 @@ impl Service {
         findings: Arc<Findings>,
     ) -> (bool, Result<(Paying, query::Notices)>) {
         let paid = self.in_session(asker.database, findings.partner.clone(), move |session| {
-            let session = with_settings(session, &asker);
+            let session = with_settings(session, &asker, findings.period);
             let decision = findings.decide(&session)?;
             // Whatever the outcome is, it comes after counting.
             let counts = session.cost(&decision)?.due != Budget::ZERO;
@@ -503,7 +563,7 @@ impl Service {
         }
         let (own, findings) = (asker.clone(), Arc::clone(findings));
         let work = self.in_session(asker.database, findings.partner.clone(), move |session| {
-            let session = with_settings(session, &own);
+            let session = with_settings(session, &own, findings.period);
             let decision = findings.decide(&session)?;
             session.affords(std::slice::from_ref(&**decision))?;
             session.rehearsal(&decision)
@@ -573,7 +633,12 @@ fn unwritten(cause: impl std::fmt::Display) -> Error {
 }
 
 /// Applies the settings of `asker` to a query session.
-fn with_settings(mut session: QuerySession<'static>, asker: &Asker) -> QuerySession<'static> {
+fn with_settings(
+    mut session: QuerySession<'static>,
+    asker: &Asker,
+    period: Option<Period>,
+) -> QuerySession<'static> {
+    session.planner.period = period;
     session.fresh = asker.fresh;
     session.ranges = asker.ranges;
     session.weighted = asker.weighted;

@@ -6,6 +6,9 @@
 #[expect(dead_code, reason = "the tests of the door use the rest")]
 mod door;
 
+#[path = "../../quorate/tests/postgresql/database.rs"]
+mod plain;
+
 mod wires {
     mod away;
     mod binding;
@@ -24,12 +27,14 @@ mod wires {
     mod logs;
     mod messages;
     mod monitoring;
+    mod months;
     mod places;
     mod protocol;
     mod raw;
     mod repeats;
     mod replay;
     mod roles;
+    mod sequences;
     mod serving;
     mod standing;
     mod ticks;

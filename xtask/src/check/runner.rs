@@ -20,7 +20,7 @@ const WIRES: &str = "server/wires";
 
 /// The long ones among them that need not run both ways, unless all cases are asked for. `query/questions` runs the files of
 /// statements on the built-in engine, and the others are about what is decided before anything computes a statement.
-const ONLY_WITH_POSTGRESQL: [&str; 10] = [
+const ONLY_WITH_POSTGRESQL: [&str; 11] = [
     "wires::files::",
     "wires::clients::",
     "wires::fuzz::",
@@ -29,6 +29,7 @@ const ONLY_WITH_POSTGRESQL: [&str; 10] = [
     "wires::monitoring::",
     "wires::places::",
     "wires::roles::",
+    "wires::sequences::",
     "wires::standing::",
     "wires::trail::",
 ];

@@ -20,6 +20,9 @@ pub const RANGES: &str = "quorate.ranges";
 /// Whether counts and sums are of the adult population, and not of customers.
 pub const WEIGHTED: &str = "quorate.weighted";
 
+/// The month of questions that name no day; the newest of the agreement if it is empty.
+pub const PERIOD: &str = "quorate.period";
+
 /// The requested accuracy; the policy's default if it is empty.
 pub const WITHIN: &str = "quorate.within";
 
@@ -34,7 +37,7 @@ pub fn flag(text: &str) -> Option<bool> {
 }
 
 /// The settings that clients may set and read, with their defaults; any other is refused.
-pub const SETTINGS: [(&str, &str); 31] = [
+pub const SETTINGS: [(&str, &str); 32] = [
     ("application_name", ""),
     ("bytea_output", "hex"),
     ("client_encoding", "UTF8"),
@@ -54,6 +57,7 @@ pub const SETTINGS: [(&str, &str); 31] = [
     ("quorate.purpose", ""),
     (RANGES, "off"),
     (WEIGHTED, "off"),
+    (PERIOD, ""),
     (WITHIN, ""),
     ("row_security", "on"),
     ("search_path", ""),

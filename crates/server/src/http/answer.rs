@@ -303,7 +303,7 @@ impl Problem {
     /// A body that is not a valid request.
     pub(crate) fn body(cause: &serde_json::Error) -> Self {
         let told = json!({ "what": format!("the request cannot be read: {cause}"),
-                           "allowed": "{\"sql\": …, \"database\": …, \"purpose\": …, \"fresh\": …, \"intervals\": …, \"ranges\": …, \"weighted\": …, \"within\": …, \"parameters\": […]}" });
+                           "allowed": "{\"sql\": …, \"database\": …, \"purpose\": …, \"fresh\": …, \"intervals\": …, \"ranges\": …, \"weighted\": …, \"period\": …, \"within\": …, \"parameters\": […]}" });
         Self { status: StatusCode::BAD_REQUEST, told }
     }
 }

@@ -15,7 +15,7 @@ use utoipa::openapi::security::{Http, HttpAuthScheme, SecurityScheme};
 use super::answer::Problem;
 use crate::catalog::flag;
 use crate::limits::places::Visitor;
-use crate::service::{Asker, Login, Service};
+use crate::service::{Asker, Call, Login, Service, month};
 
 /// The two ways to log in, as they are described.
 pub struct Schemes;
@@ -66,7 +66,7 @@ pub struct Said<'request> {
 }
 
 /// The headers that say how a statement is asked.
-const HEADERS: [&str; 7] = [
+const HEADERS: [&str; 8] = [
     "quorate-database",
     "quorate-purpose",
     "quorate-within",
@@ -74,9 +74,22 @@ const HEADERS: [&str; 7] = [
     "quorate-intervals",
     "quorate-ranges",
     "quorate-weighted",
+    "quorate-period",
 ];
 
 impl Caller {
+    /// The caller with the month that the request or else a header names.
+    ///
+    /// # Errors
+    /// A value that is no month.
+    pub(crate) fn call(&self, asker: Asker, period: Option<&str>) -> Result<Call, Problem> {
+        let header = self
+            .headers
+            .get("quorate-period")
+            .map(|value| String::from_utf8_lossy(value.as_bytes()));
+        Ok(Call { asker, period: month(period.or(header.as_deref()).unwrap_or_default())? })
+    }
+
     /// The caller, database, purpose and options of a request.
     ///
     /// # Errors

@@ -27,7 +27,7 @@ use super::connection::CROWDED;
 use crate::numeric::{exactly, marked};
 use crate::route::is_of_people;
 use crate::service::rows::Answer;
-use crate::service::{Asker, Service};
+use crate::service::{Asker, Call, Service};
 
 /// Why a statement is not answered.
 #[derive(Debug)]
@@ -69,36 +69,38 @@ impl From<ArrowError> for Wrong {
 /// As the statement would be refused.
 pub async fn described(
     service: &'static Service,
-    asker: &Asker,
+    call: &Call,
     sql: &str,
 ) -> Result<(SchemaRef, Vec<Option<DataType>>), Wrong> {
+    let asker = &call.asker;
     if is_answered_there(asker, sql) {
         let _turn = service.limits.session(asker.user.name.as_str()).await;
         if let Some(Prepared { session, columns, parameters }) =
-            Prepared::of(service, asker, sql).await?
+            Prepared::of(service, call, sql).await?
         {
             session.leave(service);
             return Ok((columns, parameters.into_iter().map(|it| Some(kind(it))).collect()));
         }
     }
-    Ok(service.described(asker, asker, sql.to_owned()).await?)
+    Ok(service.described(asker, call, sql.to_owned()).await?)
 }
 
 /// The rows of a statement, from the caller's PostgreSQL if one is available.
 ///
 /// # Errors
 /// The refusal or failure of the statement.
-pub async fn read(service: &'static Service, asker: &Asker, sql: String) -> Result<Answer, Wrong> {
+pub async fn read(service: &'static Service, call: &Call, sql: String) -> Result<Answer, Wrong> {
+    let asker = &call.asker;
     // The relay counts what PostgreSQL answers.
     let count = |_: &Answer| service.count_use(&asker.user, access::UseKind::Statement);
     if service.postmasters.is_none() || !is_answered_there(asker, &sql) {
-        return Ok(service.read(asker, asker, sql).await.inspect(count)?);
+        return Ok(service.read(asker, call, sql).await.inspect(count)?);
     }
     let reader = service.reader(asker);
     let turn = service.limits.session(asker.user.name.as_str()).await;
-    let Some(prepared) = Prepared::of(service, asker, &sql).await? else {
+    let Some(prepared) = Prepared::of(service, call, &sql).await? else {
         drop(turn);
-        let mut answer = service.read(asker, asker, sql).await.inspect(count)?;
+        let mut answer = service.read(asker, call, sql).await.inspect(count)?;
         answer.notices.push(CROWDED.to_owned());
         return Ok(answer);
     };

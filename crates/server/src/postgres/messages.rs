@@ -124,11 +124,6 @@ impl<S: AsyncRead + Unpin> Messages<S> {
         Some((kind, usize::try_from(length).ok()?.max(4).saturating_add(1)))
     }
 
-    /// Whether this is the next message, and is read already.
-    pub(super) fn is_next(&self, message: &[u8]) -> bool {
-        self.read.starts_with(message)
-    }
-
     /// Reads more; nothing at the end.
     pub(super) async fn read(&mut self) -> io::Result<usize> {
         self.read.reserve(PIECE);

@@ -7,10 +7,13 @@
 //! bound. (3) A refused statement becomes a name that PostgreSQL does not know, and our error replaces PostgreSQL's.
 //! docs/design/sql.md.
 
+mod prepared;
+mod simple;
+mod state;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::panic::AssertUnwindSafe;
-use std::sync::Arc;
 
 use arrow::array::RecordBatch;
 use arrow::datatypes::{DataType, SchemaRef};
@@ -18,35 +21,23 @@ use arrow_pg::datatypes::into_pg_type;
 use bytes::{Bytes, BytesMut};
 use datafusion::sql::sqlparser::tokenizer::Token;
 use pgwire::api::Type;
-use pgwire::api::portal::Portal;
-use pgwire::api::stmt::StoredStatement;
-use pgwire::error::{ErrorInfo, PgWireError, PgWireResult};
-use pgwire::messages::extendedquery::{Bind, Close, Parse, TARGET_TYPE_BYTE_STATEMENT};
+use pgwire::error::{PgWireError, PgWireResult};
 use pgwire::messages::simplequery::Query;
 use pgwire::messages::{DecodeContext, Message, ProtocolVersion};
-use postgres_protocol::message::frontend;
 use query::split::{Around, Question, pieces, question_in, tokens, with_hidden_last};
-use query::{Notices, split, view};
+use query::{Notices, view};
 
 use super::answers::{nothing, reading_of};
 use super::handler::signed_columns;
-use super::instead::{Instead, REFUSED};
 use super::parameters::Values;
-use super::relay::database::{Database, Names, Probe, bind};
-use super::session::{Kind, Session, misspelt};
+use super::relay::database::Database;
+use super::session::Session;
 use super::statement::{Command, command};
 use super::wrong;
-use crate::catalog::{FRESH, INTERVALS, RANGES, WEIGHTED, WITHIN};
+use crate::catalog::PERIOD;
+use crate::limits::Held;
 use crate::literal::{typed, written_into};
-use crate::route::is_of_people;
 use crate::service::{Asker, Service};
-
-/// The prepared statement that reads the answer of the question that was bound last.
-const ANSWER: &str = "answer of quorate";
-
-/// The position, in a session's state, of the text of the prepared statement that a message names. The next field says
-/// whether PostgreSQL refuses what the message creates.
-const STATEMENT: usize = 9;
 
 /// The message for a statement whose calculations cannot be separated from its question for PostgreSQL to run.
 const APART: &str = "calculations or numbers are not supported in a question of this form: name the view in the FROM of the \
@@ -56,9 +47,9 @@ const APART: &str = "calculations or numbers are not supported in a question of 
 pub struct Questions {
     service: &'static Service,
     session: Session,
-    /// By name; PostgreSQL knows which of several is current under one name.
-    prepared: BTreeMap<String, Vec<Prepared>>,
-    /// How many were prepared, or refused.
+    /// By name.
+    prepared: BTreeMap<String, Prepared>,
+    /// How many were prepared.
     number: u64,
     /// Views of people whose unqualified names refer to other tables in the session.
     taken: Vec<String>,
@@ -71,6 +62,25 @@ struct Asking {
     place: Range<usize>,
     /// Its questions and what PostgreSQL computes from their answers; `None` if all of it is one question.
     around: Option<Around>,
+}
+
+/// What comes with the answers of one statement.
+#[derive(Default)]
+struct Beside {
+    notices: Vec<String>,
+    /// Their memory, until they are sent.
+    held: Vec<Held>,
+    /// Whether a question has failed for another cause than its SQL; something may have been charged.
+    has_failed: bool,
+}
+
+impl Beside {
+    /// Only a rule of SQL may judge the client's own text otherwise than our rewrite of it.
+    fn failure(&mut self, cause: &error::Error) -> PgWireError {
+        self.has_failed |=
+            !cause.code().as_str().starts_with('Q') || cause.code() == error::Code::Q16;
+        wrong::of_ours(cause)
+    }
 }
 
 /// A prepared question.
@@ -91,328 +101,35 @@ impl Questions {
         Self { service, session, prepared: BTreeMap::new(), number: 0, taken: Vec::new() }
     }
 
-    /// What is sent to PostgreSQL in place of a message whose question the client cancelled.
+    /// Deals with a client's message that has a question; false for one that is to be passed on.
     ///
     /// # Errors
-    /// A malformed message.
-    pub fn cancelled(&mut self, kind: u8, message: &Bytes) -> PgWireResult<Instead> {
-        let mut instead = Instead::default();
-        let cause = wrong::error(wrong::QUERY_CANCELED, "canceling statement due to user request");
-        let text = self.refuse(cause, &mut instead);
-        match kind {
-            // In a series that has already failed, it is skipped.
-            b'Q' => {
-                frontend::parse("", &text, [], &mut instead.messages)?;
-                frontend::sync(&mut instead.messages);
-            }
-            b'P' => {
-                let Parse { name, type_oids, .. } = read(message)?;
-                Parse::new(name, text, type_oids).encode(&mut instead.messages)?;
-            }
-            _ => {
-                let answer = Some(ANSWER.to_owned());
-                Parse::new(answer, text, Vec::new()).encode(&mut instead.messages)?;
-            }
-        }
-        Ok(instead)
-    }
-
-    /// What is sent to PostgreSQL in place of a client's message; `None` if the message is passed on unchanged.
-    ///
-    /// # Errors
-    /// A malformed message.
-    pub async fn instead(
+    /// A malformed message, or an I/O error.
+    pub async fn take_over(
         &mut self,
         kind: u8,
         message: &Bytes,
         database: &mut Database<'_>,
-    ) -> PgWireResult<Option<Instead>> {
-        if database.went_wrong() {
-            // It is unknown whether an unnamed statement was parsed before that.
-            self.forget(Some(""));
+    ) -> PgWireResult<bool> {
+        let discarded = match (kind, &message[5..]) {
+            (b'Q', _) | (b'P', [0, ..]) => Some(""),
+            (b'C', [b'S', name @ .., 0]) => std::str::from_utf8(name).ok(),
+            _ => None,
+        };
+        // A message that the database skips discards nothing.
+        if let Some(name) = discarded.filter(|name| self.prepared.contains_key(*name))
+            && database.settle().await?
+        {
+            self.forget(name);
         }
         match kind {
             // Only PostgreSQL can decode other encodings; reading a view of people gives an error there.
-            b'Q' | b'P' if std::str::from_utf8(text_of(kind, message)).is_err() => Ok(None),
-            b'Q' => {
-                let Query { query, .. } = read(message)?;
-                self.texts(&query, database).await
-            }
-            b'P' => self.prepare(read(message)?, database).await,
-            b'B' => self.bind(read(message)?, database).await,
-            b'C' => {
-                let Close { target_type, name, .. } = read(message)?;
-                if target_type == TARGET_TYPE_BYTE_STATEMENT {
-                    self.forget(Some(&name.unwrap_or_default()));
-                }
-                Ok(None)
-            }
-            _ => Ok(None),
+            b'Q' | b'P' if std::str::from_utf8(text_of(kind, message)).is_err() => Ok(false),
+            b'Q' => Box::pin(self.text(&read::<Query>(message)?.query, database)).await,
+            b'P' => Box::pin(self.prepare(read(message)?, database)).await,
+            b'B' => Box::pin(self.bind(read(message)?, database)).await,
+            _ => Ok(false),
         }
-    }
-
-    /// A text of the simple protocol.
-    async fn texts(
-        &mut self,
-        text: &str,
-        database: &mut Database<'_>,
-    ) -> PgWireResult<Option<Instead>> {
-        // PostgreSQL reports invalid SQL with its own message.
-        let Ok(statements) = split::statements(text) else { return Ok(None) };
-        // Any simple query discards the unnamed statement.
-        self.forget(Some(""));
-        if let Some(cause) = statements.iter().find_map(|it| misspelt(it)) {
-            let mut instead = Instead::default();
-            Query::new(self.refuse(cause, &mut instead)).encode(&mut instead.messages)?;
-            return Ok(Some(instead));
-        }
-        if !statements.iter().any(|it| is_of_people(it)) {
-            return Ok(None);
-        }
-        let [statement] = statements.as_slice() else {
-            return self.series(statements, database).await.map(Some);
-        };
-        let mut instead = Instead::default();
-        let is_in_transaction = database.is_in_transaction();
-        match self.next(statement, &mut instead, (database, (true, is_in_transaction))).await? {
-            Some(text) => Query::new(text).encode(&mut instead.messages)?,
-            None => instead.is_over = true,
-        }
-        Ok(Some(instead))
-    }
-
-    /// A text of several statements, each of which is executed before the next question is asked: after a failure,
-    /// later questions are not charged.
-    async fn series(
-        &mut self,
-        statements: Vec<String>,
-        database: &mut Database<'_>,
-    ) -> PgWireResult<Instead> {
-        let mut instead = Instead::default();
-        if statements.iter().any(|it| takes_rows(it)) {
-            let what = "COPY … FROM STDIN cannot be combined with a question: send them as separate queries";
-            let text = self.refuse(wrong::error(wrong::FEATURE_NOT_SUPPORTED, what), &mut instead);
-            Query::new(text).encode(&mut instead.messages)?;
-            return Ok(instead);
-        }
-        let others = statements.iter().filter(|it| !is_of_people(it));
-        // A comment at the end of one statement must not extend into the next.
-        let others = others.map(String::as_str).collect::<Vec<_>>().join("\n;\n");
-        let probe = (Probe::of_texts(&others)?, true);
-        if database.state(&Names::Nothing, probe).await?.is_none() {
-            instead.is_over = true;
-            return Ok(instead);
-        }
-        database.begins_text();
-        let mut is_in_transaction = database.is_in_transaction();
-        for statement in statements {
-            let text = if is_of_people(&statement) {
-                database.does(&mut instead).await?;
-                let place = (&mut *database, (false, is_in_transaction));
-                match self.next(&statement, &mut instead, place).await? {
-                    Some(text) => text,
-                    None => break,
-                }
-            } else {
-                match command(&statement) {
-                    Ok(Command::Begin) => is_in_transaction = true,
-                    Ok(Command::End { .. }) => is_in_transaction = false,
-                    _ => {}
-                }
-                with_hidden_last(&statement).unwrap_or(statement)
-            };
-            frontend::parse("", &text, [], &mut instead.messages)?;
-            bind(("", ""), &mut instead.messages)?;
-            frontend::describe(b'P', "", &mut instead.messages)?;
-            frontend::execute("", 0, &mut instead.messages)?;
-            instead.unheard += 1;
-        }
-        frontend::sync(&mut instead.messages);
-        Ok(instead)
-    }
-
-    /// The messages for the next question of a text, which may be the whole text; `None` if the client has already
-    /// received an error for it or for an earlier statement.
-    async fn next(
-        &mut self,
-        statement: &str,
-        instead: &mut Instead,
-        (database, (is_alone, is_in_transaction)): (&mut Database<'_>, (bool, bool)),
-    ) -> PgWireResult<Option<String>> {
-        let names = made_by(statement);
-        let nothing = (Probe::default(), is_alone);
-        let Some(state) = database.state(&names, nothing).await? else { return Ok(None) };
-        if let Err(cause) = self.take(&state) {
-            return Ok(Some(self.refuse(cause, instead)));
-        }
-        let has_no_place = matches!(names, Names::Cursor(_, false)) && !is_in_transaction;
-        let is_refused = has_no_place || is_refused(&state);
-        match self.described(statement, &[]).await {
-            // PostgreSQL reports the error itself, and no question is asked.
-            Ok((described, _)) if is_refused => return Ok(Some(described)),
-            Ok((described, _)) => {
-                let probe = (Probe::of_text(&described)?, is_alone);
-                if database.state(&Names::Nothing, probe).await?.is_none() {
-                    return Ok(None);
-                }
-            }
-            Err(cause) if is_refused => return Ok(Some(self.refuse(cause, instead))),
-            Err(_) => {}
-        }
-        database.waits();
-        let asked = self.asked(statement, instead).await;
-        Ok(Some(asked.unwrap_or_else(|cause| self.refuse(cause, instead))))
-    }
-
-    /// A prepared question is described, and not asked yet.
-    async fn prepare(
-        &mut self,
-        message: Parse,
-        database: &mut Database<'_>,
-    ) -> PgWireResult<Option<Instead>> {
-        let Parse { name, query, mut type_oids, .. } = message;
-        let key = name.clone().unwrap_or_default();
-        if key.is_empty() {
-            self.forget(Some(""));
-        }
-        if let Some(cause) = misspelt(&query) {
-            let mut instead = Instead::default();
-            Parse::new(name, self.refuse(cause, &mut instead), type_oids)
-                .encode(&mut instead.messages)?;
-            return Ok(Some(instead));
-        }
-        if !is_of_people(&query) {
-            return Ok(None);
-        }
-        // An earlier failure in its series prevents it from being parsed.
-        let nothing = (Probe::default(), false);
-        let Some(state) = database.state(&Names::Nothing, nothing).await? else { return Ok(None) };
-        database.waits();
-        let mut instead = Instead::default();
-        let described = match self.take(&state) {
-            Ok(()) => self.described(&query, &type_oids).await,
-            Err(cause) => Err(cause),
-        };
-        let described = match described {
-            Ok((text, prepared)) => {
-                // Its text is stored twice, plus its columns.
-                let bytes = 4 * (query.len() + text.len());
-                let opened = self.session.open(self.service, (Kind::Statement, &key), bytes);
-                opened.map(|()| (text, prepared))
-            }
-            Err(cause) => Err(cause),
-        };
-        let text = match described {
-            Ok((text, prepared)) => {
-                type_oids =
-                    prepared.types.iter().map(|it| it.as_ref().map_or(0, Type::oid)).collect();
-                // Two questions may be described alike.
-                self.number += 1;
-                let text = format!("{text} /* question {} */", self.number);
-                let all = self.prepared.entry(key).or_default();
-                all.push(Prepared { text: text.clone(), ..prepared });
-                all.drain(..all.len().saturating_sub(2));
-                text
-            }
-            Err(cause) => self.refuse(cause, &mut instead),
-        };
-        Parse::new(name, text, type_oids).encode(&mut instead.messages)?;
-        Ok(Some(instead))
-    }
-
-    /// Asks a question when its values are bound; the SQL that PostgreSQL runs over the answer gets them too.
-    async fn bind(
-        &mut self,
-        mut message: Bind,
-        database: &mut Database<'_>,
-    ) -> PgWireResult<Option<Instead>> {
-        let name = message.statement_name.clone().unwrap_or_default();
-        if !self.prepared.contains_key(&name) {
-            return Ok(None);
-        }
-        let portal = message.portal_name.clone().unwrap_or_default();
-        // An earlier failure in its series prevents it from being executed.
-        let made = self.prepared.get(&name).and_then(|it| it.last());
-        let made = made.map_or(Names::Nothing, |it| made_by(&it.asking.text));
-        let names = Names::Prepared(name.clone(), portal, Box::new(made));
-        // PostgreSQL itself reports the values and formats that it rejects, and no question is asked.
-        let probe = (Probe::of_bound(&mut message)?, false);
-        let Some(state) = database.state(&names, probe).await? else { return Ok(None) };
-        if is_refused(&state) {
-            return Ok(None);
-        }
-        database.waits();
-        let taken = self.take(&state);
-        let all = self.prepared.get(&name).map(Vec::as_slice).unwrap_or_default();
-        let there = state.get(STATEMENT).and_then(Option::as_ref);
-        let own = if name.is_empty() {
-            all.last()
-        } else {
-            all.iter().find(|it| Some(&it.text) == there)
-        };
-        let Some(own) = own else { return Ok(None) };
-        let mut instead = Instead { unheard: 2, ..Instead::default() };
-        // Values that no question uses go only to PostgreSQL.
-        let named = own.asking.named();
-        let formats = message.parameter_format_codes.clone();
-        let mut wanted = Bind::new(None, None, formats, Vec::new(), Vec::new());
-        let values = message.parameters.iter().enumerate();
-        wanted.parameters =
-            values.map(|(at, it)| it.clone().filter(|_| named.contains(&at))).collect();
-        let values = Arc::new(StoredStatement::new(String::new(), (), own.given.clone()));
-        let types: Vec<Type> =
-            own.types.iter().map(|it| it.clone().unwrap_or(Type::TEXT)).collect();
-        let values = Portal::try_new(&wanted, values).and_then(|it| Values::of(&it, &types));
-        let oids = own.types.iter().map(|it| it.as_ref().map_or(0, Type::oid)).collect();
-        let text = match (taken, values) {
-            (Ok(()), Ok(values)) => {
-                self.answered(&own.asking, &values, Some(&own.columns), &mut instead).await
-            }
-            (Err(cause), _) | (_, Err(cause)) => Err(cause),
-        };
-        let text = text.unwrap_or_else(|cause| self.refuse(cause, &mut instead));
-        let answer = || Some(ANSWER.to_owned());
-        Close::new(TARGET_TYPE_BYTE_STATEMENT, answer()).encode(&mut instead.messages)?;
-        Parse::new(answer(), text, oids).encode(&mut instead.messages)?;
-        message.statement_name = answer();
-        message.encode(&mut instead.messages)?;
-        Ok(Some(instead))
-    }
-
-    /// Forgets a prepared question, or all.
-    fn forget(&mut self, name: Option<&str>) {
-        for name in self.session.closed(Kind::Statement, name) {
-            self.prepared.remove(&name);
-        }
-    }
-
-    /// Adopts the session's current settings, which only PostgreSQL knows.
-    fn take(&mut self, state: &[Option<String>]) -> PgWireResult<()> {
-        let value = |at: usize| state.get(at).and_then(Option::as_deref).unwrap_or_default();
-        for (at, name) in
-            ["quorate.purpose", FRESH, WITHIN, INTERVALS, RANGES, WEIGHTED, "statement_timeout"]
-                .iter()
-                .enumerate()
-        {
-            let own = Some(value(at)).filter(|it| !it.is_empty());
-            self.session.set(name, own)?;
-        }
-        let refused = |what: String| Err(wrong::error(wrong::FEATURE_NOT_SUPPORTED, what));
-        if value(7) != "UTF8" {
-            let what = "questions require client_encoding = 'UTF8' and array_nulls = on";
-            return refused(what.to_owned());
-        }
-        self.taken = value(8).split(", ").map(str::to_owned).collect();
-        Ok(())
-    }
-
-    /// Replaces a statement with a name that PostgreSQL does not know, to carry one of our errors.
-    fn refuse(&mut self, cause: PgWireError, instead: &mut Instead) -> String {
-        self.number += 1;
-        let name = format!("{REFUSED}{}", self.number);
-        let text = format!("SELECT \"{name}\"");
-        instead.refused.push((name, ErrorInfo::from(cause)));
-        text
     }
 
     /// The questions of a text, and the SQL around them.
@@ -445,7 +162,7 @@ impl Questions {
     }
 
     /// A statement without rows whose columns and parameters are those of a question.
-    async fn described(&self, text: &str, oids: &[u32]) -> PgWireResult<(String, Prepared)> {
+    async fn described(&self, text: &str, oids: &[u32]) -> PgWireResult<Prepared> {
         let given: Vec<Option<Type>> = oids.iter().map(|it| Type::from_oid(*it)).collect();
         // A fractional parameter makes the expression around it fractional.
         let has_point = |at: usize| {
@@ -507,13 +224,11 @@ impl Questions {
             format!("SELECT * FROM ({}) AS nobody", nothing(it, "FROM people.rows() OFFSET 0"))
         };
         let nothing: Vec<String> = parts.iter().map(nobody).collect();
-        let described = asking.with(&nothing);
-        let text = String::new();
-        Ok((described, Prepared { text, asking, given, types, columns: parts }))
+        Ok(Prepared { text: asking.with(&nothing), asking, given, types, columns: parts })
     }
 
     /// A statement that reads the answers of the questions in `text`.
-    async fn asked(&self, text: &str, beside: &mut Instead) -> PgWireResult<String> {
+    async fn asked(&self, text: &str, beside: &mut Beside) -> PgWireResult<String> {
         let mut asking = self.asking(text)?;
         let answered = self.answered(&asking, &Values::none(), None, beside).await;
         // What was paid for is not asked a second time.
@@ -532,7 +247,7 @@ impl Questions {
         asking: &Asking,
         values: &Values,
         described: Option<&[SchemaRef]>,
-        beside: &mut Instead,
+        beside: &mut Beside,
     ) -> PgWireResult<String> {
         if let Some(name) = self.taken.iter().find(|it| names_plainly(&asking.text, it)) {
             let what = format!(
@@ -549,7 +264,7 @@ impl Questions {
             Some(around) => around.questions.clone(),
             None => vec![Question { text: asking.question().to_owned(), has_edges: own.intervals }],
         };
-        let asked = match self.service.asks(&own, vec![whole]).await {
+        let asked = match self.service.asks_in(&own, &self.session, vec![whole]).await {
             Ok(asked) if asked.computes && asking.around.is_none() => {
                 return Err(wrong::error(wrong::FEATURE_NOT_SUPPORTED, APART));
             }
@@ -557,11 +272,15 @@ impl Questions {
             // PostgreSQL may be able to run the SQL around the answers, as long as each question is valid.
             Err(cause) if cause.kind() != error::Kind::Budget && asking.around.is_some() => {
                 let all = questions.iter().map(|it| written(&it.text)).collect::<Result<_, _>>()?;
-                let asked = self.service.asks(&own, all).await;
-                asked.map_err(|cause| wrong::of_ours(&cause))?
+                let asked = self.service.asks_in(&own, &self.session, all).await;
+                asked.map_err(|cause| beside.failure(&cause))?
             }
             Err(cause) => return Err(wrong::of_ours(&cause)),
         };
+        // Each question is asked by itself. The next statement takes the session's own month again.
+        if let Some(month) = asked.month_of_customers.filter(|_| questions.len() > 1) {
+            self.session.set(PERIOD, Some(&month.to_string()))?;
+        }
         let mut answers = Vec::new();
         for (at, question) in questions.iter().enumerate() {
             let (sql, asker) = (written(&question.text)?, self.asker(question));
@@ -586,7 +305,7 @@ impl Questions {
         asker: &Asker,
         sql: String,
         described: Option<&SchemaRef>,
-        beside: &mut Instead,
+        beside: &mut Beside,
     ) -> PgWireResult<String> {
         let reading = self.service.read(asker, &self.session, sql);
         let told = match self.session.statement_timeout() {
@@ -597,11 +316,7 @@ impl Questions {
                 wrong::error(wrong::QUERY_CANCELED, what)
             })?,
         };
-        let told = told.map_err(|cause| {
-            // Only a rule of SQL may judge the client's own text otherwise than our rewrite of it.
-            beside.has_failed |= !cause.code().as_str().starts_with('Q');
-            wrong::of_ours(&cause)
-        })?;
+        let told = told.map_err(|cause| beside.failure(&cause))?;
         Notices::merge(&mut beside.notices, told.notices);
         let own = signed_columns(&told.rows.schema);
         let columns = described.filter(|it| it.fields().len() == own.fields().len());
@@ -683,43 +398,6 @@ fn names_plainly(text: &str, name: &str) -> bool {
     own.windows(2).any(|it| *it[0] != Token::Period && is_it(it[1]))
 }
 
-/// Whether PostgreSQL refuses what a message creates, whatever the answer to its question is.
-fn is_refused(state: &[Option<String>]) -> bool {
-    state.get(STATEMENT + 1).is_some_and(|it| it.as_deref() == Some("t"))
-}
-
-/// Whether a statement takes rows from its client.
-fn takes_rows(text: &str) -> bool {
-    let lower = text.to_ascii_lowercase();
-    let words: Vec<&str> = lower.split_whitespace().collect();
-    words.first() == Some(&"copy") && words.windows(2).any(|it| *it == ["from", "stdin"])
-}
-
-/// The object that a statement creates, which may already exist or may not be allowed now.
-fn made_by(text: &str) -> Names {
-    let all = tokens(text).unwrap_or_default();
-    let own = all.iter().map(|it| &it.0);
-    let names = own.map(|it| match it {
-        Token::Word(it) if it.quote_style.is_some() => it.value.clone(),
-        other => other.to_string().to_lowercase(),
-    });
-    let names: Vec<String> = names.collect();
-    let behind = |word: &str| names.iter().position(|it| it == word).map(|it| it + 1);
-    let name = |at: usize| names.get(at).cloned().unwrap_or_default();
-    match names.first().map(String::as_str) {
-        Some("declare") => {
-            let query = behind("for").unwrap_or_default();
-            let holds = names.get(..query).unwrap_or_default().windows(2);
-            Names::Cursor(name(1), holds.into_iter().any(|it| *it == ["with", "hold"]))
-        }
-        Some("create") => behind("table").map_or(Names::Nothing, |at| {
-            let at = if name(at) == "if" { at + 3 } else { at };
-            Names::Table(name(if name(at + 1) == "." { at + 2 } else { at }))
-        }),
-        _ => Names::Nothing,
-    }
-}
-
 /// The view of people whose name WITH gives to something else.
 fn named_as_view(text: &str) -> Option<String> {
     let all = tokens(text)?;
@@ -753,26 +431,5 @@ fn of_table(text: &str) -> String {
             }
         }
         _ => text.to_owned(),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn what_a_statement_makes_is_known_before_it_is_done() {
-        for (text, made) in [
-            ("DECLARE \"C\" CURSOR FOR SELECT 1", Names::Cursor("C".to_owned(), false)),
-            ("declare C cursor with hold for select 1", Names::Cursor("c".to_owned(), true)),
-            ("CREATE TEMP TABLE T AS SELECT 1", Names::Table("t".to_owned())),
-            (
-                "CREATE TEMPORARY TABLE IF NOT EXISTS pg_temp.t (a) AS SELECT 1",
-                Names::Table("t".to_owned()),
-            ),
-            ("SELECT 1", Names::Nothing),
-        ] {
-            assert_eq!(made_by(text), made, "{text}");
-        }
     }
 }

@@ -1,8 +1,8 @@
 //! Relays a session to its user's PostgreSQL: the client's messages are passed on, and the responses come back
 //! unchanged.
 //!
-//! The relay inspects only the kind and length of messages, to know when a statement begins and ends. In a statement's
-//! text it checks which products are named and, where questions are allowed, whether it is one (`questions.rs`). Before
+//! The relay inspects only the kind and length of messages, to know when a statement begins and ends (`protocol.rs`).
+//! In a statement's text it checks which products are named and, where questions are allowed, whether it is one (`questions.rs`). Before
 //! each statement it checks the login and the agreement again, and adds what was published since. Source: PostgreSQL
 //! 16, chapter 55.
 
@@ -11,24 +11,20 @@ pub(super) mod database;
 mod limits;
 pub(super) mod opening;
 mod plans;
+pub(super) mod protocol;
 mod replies;
 pub(super) mod requests;
 
-use std::collections::{BTreeSet, VecDeque};
 use std::io;
 use std::sync::atomic::AtomicUsize;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
 use bytes::BytesMut;
-use pgwire::error::{ErrorInfo, PgWireError};
-use pgwire::messages::PgWireBackendMessage;
+use pgwire::error::PgWireError;
+use tokio::sync::Notify;
 
-use tokio::sync::{Notify, oneshot};
-
-use super::instead::Instead;
-use super::messages::write;
-use super::wrong;
+use self::protocol::Protocol;
 use crate::limits::Turn;
 use crate::limits::process::{computed, end};
 use crate::postmasters::Kept;
@@ -48,78 +44,34 @@ pub struct Relay {
     /// The backend process of the session, and its cancel key.
     process: (i32, i32),
     asked: Mutex<Asked>,
-    /// Wakes the task that writes to the client, to send a final message.
+    /// Wakes the task that writes to the client, to send a final message or to notice that the session is idle.
     ends: Notify,
     /// Wakes the task that waits for the answer to a cancelled question.
     cancels: Notify,
+    /// Wakes the task that waits for the database to answer all that it was sent.
+    settles: Notify,
 }
 
 /// The requests in progress.
 #[derive(Default)]
 struct Asked {
-    /// Complete series of messages that are not fully answered yet.
-    whole: u32,
-    /// Whether another has begun.
-    begun: bool,
-    /// Whether the newest is a text of the simple protocol.
-    simple: bool,
-    /// Whether a message has arrived, and waits for its turn.
+    protocol: Protocol,
+    /// Whether a client's message has arrived, and is not passed on yet.
     waits: bool,
     /// While there are any.
     busy: Option<Busy>,
-    /// The notices to send to the client with its answer.
+    /// The notices to send to the client with the next reply.
     notices: BytesMut,
     last: Option<PgWireError>,
-    /// The replies that the database still owes, if some of them must be hidden from the client.
-    replies: VecDeque<Reply>,
-    /// The series that the client has completely sent, those that were completely answered, and the one that failed.
-    sent: u64,
-    done: u64,
-    failed: Option<u64>,
-    /// Those that are texts whose statements are executed one by one.
-    texts: BTreeSet<u64>,
-    /// Names that the database will reject, each with the error that the client gets instead.
-    refused: Vec<(String, ErrorInfo)>,
-    /// What went wrong, and whether rows are copied into a table.
-    state: State,
-    /// This server's own query to the database.
-    own: Option<Own>,
 }
 
-/// The session's state, as the database's messages reveal it.
-#[derive(Default)]
-struct State {
-    /// The client's transaction status from the database: `T`, or `E` when it has failed; anything else for none.
-    transaction: u8,
-    /// Whether a statement has succeeded since the database told that status.
-    has_succeeded: bool,
-    /// Whether anything failed since the last check.
-    went_wrong: bool,
-    /// Whether rows are copied into a table.
-    copies: bool,
-}
-
-/// A statement of this server's own, whose answer is not for the client.
-struct Own {
-    /// Whether its answer has begun.
-    begun: bool,
-    /// Whether its series ends with it.
-    is_alone: bool,
-    /// The number of close messages that follow it.
-    closes: u8,
-    row: Vec<Option<String>>,
-    told: Option<oneshot::Sender<Option<Vec<Option<String>>>>>,
-}
-
-/// The database's reply to a message.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Reply {
-    /// A statement was parsed, or something was closed.
-    Done { is_told: bool },
-    /// A series was completely answered.
-    End,
-    /// One of this server's own statements was parsed.
-    Own,
+impl Asked {
+    /// Gives up the turn once the client waits for nothing; whether it does not. A message that waits has counted on this turn.
+    fn rests(&mut self) -> bool {
+        let is_idle = self.protocol.is_idle() && !self.waits;
+        self.busy.take_if(|_| is_idle);
+        is_idle
+    }
 }
 
 /// A statement that is being answered.
@@ -149,18 +101,6 @@ impl Relay {
         self.asked.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Records which replies to these messages the client is to receive.
-    fn heeds(&self, instead: &mut Instead) {
-        let mut asked = self.asked();
-        let unheard = std::mem::take(&mut instead.unheard);
-        asked.replies.extend((0..unheard).map(|_| Reply::Done { is_told: false }));
-        for notice in std::mem::take(&mut instead.notices) {
-            let notice = wrong::info("NOTICE", "00000", notice);
-            write(&mut asked.notices, &PgWireBackendMessage::NoticeResponse(notice.into()));
-        }
-        asked.refused.append(&mut instead.refused);
-    }
-
     /// If a question was answered here, waits until the database may compute with the answer: the question no longer
     /// holds a turn.
     async fn goes_on(&self) {
@@ -174,19 +114,6 @@ impl Relay {
             (busy.asks, busy.is_beside) = (false, false);
             busy.counted = Some(self.service.limits.relayed());
         }
-    }
-
-    /// Whether the client's current series has failed: nothing is executed until it ends.
-    fn has_failed(&self) -> bool {
-        let asked = self.asked();
-        asked.failed == Some(asked.sent)
-    }
-
-    /// Whether the client's transaction has failed, as far as the database has answered. Only a statement that ends
-    /// the failure can succeed in it.
-    fn is_in_failed_transaction(&self) -> bool {
-        let state = &self.asked().state;
-        state.transaction == b'E' && !state.has_succeeded
     }
 
     fn computed(&self) -> Duration {

@@ -14,7 +14,9 @@ use query::Database;
 use query::split::pieces;
 
 use super::wrong;
-use crate::catalog::{FRESH, INTERVALS, RANGES, SETTINGS, Surroundings, WEIGHTED, WITHIN, flag};
+use crate::catalog::{
+    FRESH, INTERVALS, PERIOD, RANGES, SETTINGS, Surroundings, WEIGHTED, WITHIN, flag,
+};
 use crate::limits::Held;
 use crate::limits::places::Visitor;
 use crate::service::rows::Rows;
@@ -404,6 +406,9 @@ fn checked<'value>(name: &str, text: &'value str) -> PgWireResult<&'value str> {
             .ok_or_else(|| invalid(format!("parameter \"{name}\" requires a Boolean value")))?;
         return Ok(if is_on { "on" } else { "off" });
     }
+    if name == PERIOD {
+        crate::service::month(text).map_err(|cause| invalid(cause.to_string()))?;
+    }
     if name == WITHIN && !text.is_empty() {
         text.parse::<Within>().map_err(|cause: Error| invalid(cause.to_string()))?;
     }
@@ -415,7 +420,7 @@ fn known(name: &str) -> PgWireResult<(&'static str, &'static str)> {
     let name = ALIASES.iter().find(|it| it.0 == lower).map_or(lower.as_str(), |it| it.1);
     SETTINGS.iter().find(|it| it.0 == name).copied().ok_or_else(|| {
         let what = format!(
-            "unknown setting \"{name}\"; there are quorate.purpose, quorate.within, quorate.fresh, \
+            "unknown setting \"{name}\"; there are quorate.purpose, quorate.period, quorate.within, quorate.fresh, \
                      quorate.intervals, quorate.ranges, quorate.weighted and the usual settings of clients"
         );
         wrong::error("42704", what)

@@ -317,20 +317,11 @@ impl PrivateDatabase {
     }
 }
 
-/// A function that raises an error when rows of people are read, and one that parses a text without executing it.
+/// A function that raises an error when rows of people are read.
 const PEOPLE: &str = "CREATE SCHEMA IF NOT EXISTS people; GRANT USAGE ON SCHEMA people TO PUBLIC;
 CREATE OR REPLACE FUNCTION people.rows() RETURNS SETOF integer LANGUAGE plpgsql AS $$
 BEGIN
     RAISE EXCEPTION USING ERRCODE = '42501', MESSAGE = 'rows of people cannot be returned',
         HINT = 'ask for a count, and name the view directly: SELECT COUNT(DISTINCT subscriber_id) FROM visit; a question \
      has at most 65536 bytes';
-END $$;
-CREATE OR REPLACE FUNCTION people.read(said text) RETURNS text LANGUAGE plpgsql AS $$
-BEGIN
-    -- All of a text is parsed before the first statement of it fails.
-    EXECUTE 'SELECT \"no column\";' || said;
-    RETURN NULL;
-EXCEPTION
-    WHEN undefined_column THEN RETURN NULL;
-    WHEN OTHERS THEN RAISE EXCEPTION USING ERRCODE = SQLSTATE, MESSAGE = SQLERRM;
 END $$;";

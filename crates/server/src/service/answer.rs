@@ -32,11 +32,12 @@ impl Service {
     pub(super) async fn answer(
         &'static self,
         asker: Asker,
+        period: Option<publication::Period>,
         text: Text,
         turn: Turn,
     ) -> Result<Told> {
         let begun = Instant::now();
-        let Checked { asker, findings } = self.plan(asker, text).await?;
+        let Checked { asker, findings } = self.plan(asker, period, text).await?;
         // A client that leaves before the count begins has asked nothing.
         if let Err(cause) = self.rehearsed(&asker, &findings).await {
             if cause.kind() == Kind::Fault {

@@ -173,9 +173,9 @@ impl Service {
         if crate::route::is_of_catalog(&text) {
             return Ok(Quote::default());
         }
-        let Checked { asker, findings } = self.plan(asker, text).await?;
+        let Checked { asker, findings } = self.plan(asker, None, text).await?;
         self.in_session(asker.database, findings.partner.clone(), move |session| {
-            super::with_settings(session, &asker).quote(&findings.parsed)
+            super::with_settings(session, &asker, None).quote(&findings.parsed)
         })
         .await
     }

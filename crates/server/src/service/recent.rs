@@ -15,6 +15,7 @@ use engine::run::{Partner, Party};
 use error::Result;
 use planning::policy::Within;
 use privacy::Budget;
+use publication::Period;
 use query::{Database, Decision, Parsed, QueryContext, QuerySession};
 
 use super::{Asker, Service, stopped};
@@ -45,6 +46,7 @@ struct Request {
     fresh: bool,
     intervals: bool,
     within: Option<Within>,
+    period: Option<Period>,
     agreement: Option<Agreement>,
     ledger_head: String,
     /// `current_date` and the end of an agreement change at a full minute.
@@ -61,14 +63,16 @@ pub(super) struct Circumstances {
 /// A statement that a worker has planned without failing, so the server may plan it too.
 pub(super) struct Findings {
     pub partner: Partner,
+    /// The month that the session has chosen.
+    pub period: Option<Period>,
     pub parsed: Shared<Parsed>,
     /// A decision that costs nothing, or a refusal by a rule of SQL.
     settled: OnceLock<Result<Shared<Decision>>>,
 }
 
 impl Findings {
-    pub fn new(partner: Partner, parsed: Shared<Parsed>) -> Arc<Self> {
-        Arc::new(Self { partner, parsed, settled: OnceLock::new() })
+    pub fn new(partner: Partner, period: Option<Period>, parsed: Shared<Parsed>) -> Arc<Self> {
+        Arc::new(Self { partner, period, parsed, settled: OnceLock::new() })
     }
 
     /// The decision, if it is known to cost nothing.
@@ -128,6 +132,7 @@ impl Service {
     pub(super) async fn circumstances(
         &'static self,
         asker: &Asker,
+        period: Option<Period>,
         sql: &str,
     ) -> Result<Option<Circumstances>> {
         if sql.len() > TEXT_BYTES_MAX {
@@ -145,6 +150,7 @@ impl Service {
                 fresh: asker.fresh,
                 intervals: asker.intervals,
                 within: asker.within,
+                period,
                 agreement: agreement.transpose().ok()?,
                 ledger_head: self.run.history().ok()?.head().to_owned(),
                 minute: self.run.clock.now().as_second() / 60,

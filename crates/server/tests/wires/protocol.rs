@@ -165,3 +165,13 @@ fn what_is_not_done_is_said_and_the_connection_lives() {
     let charges = engine::run::read_ledger(&serving.operator.instance).unwrap().charges();
     assert!(charges.is_empty());
 }
+
+#[test]
+fn a_spent_budget_is_named_even_where_only_postgresql_can_compute_the_statement() {
+    let serving = Serving::of(super::world::Operator::fresh().with_reserve("0.0006"), None);
+    let sql = "SELECT * FROM (SELECT hour, COUNT(*) AS a FROM visit GROUP BY 1) v \
+               FULL JOIN (SELECT hour, COUNT(*) AS b FROM presence GROUP BY 1) p USING (hour)";
+    let refusal = serving.block_on(serving.analyst().simple_query(sql)).unwrap_err();
+    let message = refusal.as_db_error().unwrap().message();
+    assert!(message.contains(either("Q01", "L0")), "{message}");
+}

@@ -24,7 +24,7 @@ use tokio::sync::watch;
 use tokio_postgres::fallible_iterator::FallibleIterator;
 
 use super::{Part, Wrong, schema};
-use crate::catalog::{FRESH, INTERVALS, RANGES, WEIGHTED, WITHIN};
+use crate::catalog::{FRESH, INTERVALS, PERIOD, RANGES, WEIGHTED, WITHIN};
 use crate::postgres::connection::found;
 use crate::postgres::messages::{Messages, said};
 use crate::postgres::questions::Questions;
@@ -32,7 +32,7 @@ use crate::postgres::relay::{Relay, opening};
 use crate::postgres::session;
 use crate::postgres::wrong::{INSUFFICIENT_RESOURCES, QUERY_CANCELED};
 use crate::postmasters::role;
-use crate::service::{Asker, Service, Told};
+use crate::service::{Call, Service, Told};
 
 /// The number of rows in one batch.
 const PART: usize = 8_192;
@@ -49,18 +49,18 @@ impl Prepared {
     /// Prepares a statement in the caller's idle session, or else in a new one; `None` if no PostgreSQL is available.
     pub async fn of(
         service: &'static Service,
-        asker: &Asker,
+        call: &Call,
         sql: &str,
     ) -> Result<Option<Self>, Wrong> {
-        let idle = service.idle_sessions.take::<Session>(&asker.user.name);
-        if let Some(mut session) = idle.filter(|it| it.asker == *asker) {
+        let idle = service.idle_sessions.take::<Session>(&call.asker.user.name);
+        if let Some(mut session) = idle.filter(|idle| idle.call == *call) {
             let described = session.prepare(sql).await;
             // A changed agreement, for one, ends a session. Nothing is charged so far, so a new one may try again.
             if session.is_ready {
                 return Self::unless_refused(service, session, described).map(Some);
             }
         }
-        let Some(mut session) = Session::begin(service, asker).await? else { return Ok(None) };
+        let Some(mut session) = Session::begin(service, call).await? else { return Ok(None) };
         let described = session.prepare(sql).await;
         Self::unless_refused(service, session, described).map(Some)
     }
@@ -92,7 +92,7 @@ impl Prepared {
 /// An open session, which ends when this value is dropped.
 pub(super) struct Session {
     /// Whom it was opened for.
-    asker: Asker,
+    call: Call,
     /// Whether all that was sent has been answered.
     is_ready: bool,
     messages: Messages<UnixStream>,
@@ -106,9 +106,10 @@ pub(super) struct Session {
 
 impl Session {
     /// Opens a session as the caller; `None` if no PostgreSQL is available.
-    async fn begin(service: &'static Service, asker: &Asker) -> Result<Option<Self>, Wrong> {
+    async fn begin(service: &'static Service, call: &Call) -> Result<Option<Self>, Wrong> {
         let Some(postmasters) = &service.postmasters else { return Ok(None) };
-        let asker = service.still(asker)?;
+        let asker = service.still(&call.asker)?;
+        let period = call.period.map(|month| month.to_string()).unwrap_or_default();
         let Some(kept) = found(service, postmasters, &asker).await? else { return Ok(None) };
         let ended = || Error::fault(Code::F18, "the PostgreSQL instance of this user has ended");
         let socket = kept.get().ok_or_else(ended)?.socket();
@@ -128,6 +129,7 @@ impl Session {
             (INTERVALS, is_on(asker.intervals)),
             (RANGES, is_on(asker.ranges)),
             (WEIGHTED, is_on(asker.weighted)),
+            (PERIOD, period.as_str()),
             (WITHIN, within.as_str()),
         ];
         let begun = opening::begin(&socket, given.into_iter()).await?;
@@ -151,7 +153,7 @@ impl Session {
         });
         let messages = Messages::new(own, BytesMut::new());
         Ok(Some(Self {
-            asker,
+            call: Call { asker, period: call.period },
             is_ready: true,
             messages,
             notices: Vec::new(),
@@ -164,7 +166,7 @@ impl Session {
     pub fn leave(mut self, service: &Service) {
         self.notices.clear();
         if self.is_ready && self.spent.is_none() {
-            service.idle_sessions.keep(self.asker.user.name.clone(), self);
+            service.idle_sessions.keep(self.call.asker.user.name.clone(), self);
         }
     }
 

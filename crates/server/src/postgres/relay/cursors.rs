@@ -1,20 +1,15 @@
 //! Closes a session's cursors after a withdrawal: one `WITH HOLD` has its own copy of the rows, and holds no lock or snapshot.
 
-use std::io;
 use std::sync::atomic::Ordering::Relaxed;
 
+use bytes::BytesMut;
 use error::Result;
+use pgwire::error::PgWireResult;
 
 use super::Relay;
 use super::database::Database;
-
-/// What becomes of a client's message.
-pub(super) enum Verdict {
-    Pass,
-    /// It was a whole series, and has been answered with an error.
-    Answered,
-    EndSession(error::Error),
-}
+use super::protocol::Block;
+use crate::postgres::wrong;
 
 impl Relay {
     /// Refuses to go on with cursors and portals that may hold withdrawn figures.
@@ -24,23 +19,25 @@ impl Relay {
 }
 
 /// Closes such cursors before a new statement, for which the database has followed at least so many `entries` of the ledger.
+///
+/// False if the client's message is over: it is skipped, or has had its error.
 pub(super) async fn close_withdrawn(
     database: &mut Database<'_>,
-    kind: u8,
     entries: usize,
-) -> io::Result<Verdict> {
-    let (relay, is_alone) = (database.relay, matches!(kind, b'Q' | b'F'));
+) -> PgWireResult<bool> {
+    let relay = database.relay;
     if let Err(cause) = relay.check_cursors() {
-        let has_caught_up = database.catch_up(is_alone).await?;
-        // A failed transaction can close nothing, and one text could both end it and fetch.
-        if relay.is_in_failed_transaction() {
-            return Ok(Verdict::EndSession(cause));
+        if !database.settle().await? {
+            return Ok(false);
         }
-        if !(has_caught_up && database.execute("CLOSE ALL", is_alone).await?) {
-            // PostgreSQL skips the rest of a failed series.
-            return Ok(if is_alone { Verdict::Answered } else { Verdict::Pass });
+        // A failed transaction can close nothing, and one text could both end it and fetch.
+        if database.block() == Block::Failed {
+            return Err(wrong::last(&cause));
+        }
+        if database.execute(BytesMut::new(), "CLOSE ALL").await?.is_none() {
+            return Ok(false);
         }
     }
     relay.cursors_since.store(entries, Relaxed);
-    Ok(Verdict::Pass)
+    Ok(true)
 }

@@ -1,256 +1,288 @@
-//! This server's own statements in a relayed session: its state, dry runs, and what it does out of the client's sight.
+//! Sends messages to the database of a relayed session: the client's, and the relay's own out of the client's sight.
 
 use std::io;
 
-use bytes::BytesMut;
-use pgwire::error::PgWireResult;
-use pgwire::messages::Message;
-use pgwire::messages::extendedquery::Bind;
+use bytes::{Bytes, BytesMut};
+use pgwire::error::{ErrorInfo, PgWireResult};
+use pgwire::messages::PgWireBackendMessage;
+use pgwire::tokio::server::MaybeTls;
 use postgres_protocol::IsNull;
 use postgres_protocol::message::frontend;
-use tokio::io::{AsyncWriteExt, WriteHalf};
+use tokio::io::{AsyncWriteExt, ReadHalf, WriteHalf};
 use tokio::net::UnixStream;
-use tokio::sync::oneshot;
 
-use super::{Own, Relay, Reply};
-use crate::postgres::answers::dollars;
-use crate::postgres::instead::Instead;
+use super::Relay;
+use super::protocol::{Block, Hears, Mode, Sent};
+use crate::guarded::{MESSAGE_MOST, SHORT};
+use crate::limits::Held;
+use crate::postgres::messages::{Messages, write};
+use crate::postgres::wrong;
 
-/// The query for a session's state, which only the database knows; the names of all views replace `VIEWS`.
-const STATE: &str = "SELECT pg_catalog.current_setting('quorate.purpose', true), \
-     pg_catalog.current_setting('quorate.fresh', true), pg_catalog.current_setting('quorate.within', true), \
-     pg_catalog.current_setting('quorate.intervals', true), pg_catalog.current_setting('quorate.ranges', true), \
-     pg_catalog.current_setting('quorate.weighted', true), pg_catalog.current_setting('statement_timeout'), \
-     pg_catalog.current_setting('client_encoding') || \
-     CASE pg_catalog.current_setting('array_nulls') WHEN 'on' THEN '' ELSE ' without array_nulls' END, \
-     (SELECT pg_catalog.string_agg(v, ', ') FROM pg_catalog.unnest('{VIEWS}'::pg_catalog.text[]) v \
-      WHERE pg_catalog.to_regclass(v) IS DISTINCT FROM pg_catalog.to_regclass('protected.' || v))";
+/// A name that PostgreSQL does not know. A statement that reads it fails as any other does, and so carries one of our errors.
+pub const REFUSED: &str = "quorate refuses";
 
-/// The object that a message names or creates, whose state is also queried.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Names {
-    /// Nothing.
-    Nothing,
-    /// A prepared statement that is bound, the portal that is made of it, and what that makes.
-    Prepared(String, String, Box<Self>),
-    /// A cursor that is declared, and whether it outlives its transaction.
-    Cursor(String, bool),
-    /// A temporary table that is made.
-    Table(String),
-}
-
-impl Names {
-    /// Two more columns: the text of the prepared statement; whether PostgreSQL refuses to create the rest, or skips
-    /// it.
-    fn asked(&self) -> String {
-        let is_there = |name: &str| {
-            format!(
-                "EXISTS (SELECT FROM pg_catalog.pg_cursors WHERE name <> '' AND name = {})",
-                dollars(name)
-            )
-        };
-        match self {
-            Self::Nothing => "NULL, false".to_owned(),
-            Self::Prepared(name, portal, made) => format!(
-                "(SELECT statement FROM pg_catalog.pg_prepared_statements WHERE name = {}), {} OR {}",
-                dollars(name),
-                is_there(portal),
-                made.asked().trim_start_matches("NULL, ")
-            ),
-            Self::Cursor(name, _) => format!("NULL, {}", is_there(name)),
-            Self::Table(name) => format!(
-                "NULL, pg_catalog.current_setting('transaction_read_only')::pg_catalog.bool OR EXISTS \
-                 (SELECT FROM pg_catalog.pg_class WHERE relname = {} AND relnamespace = pg_catalog.pg_my_temp_schema())",
-                dollars(name)
-            ),
-        }
-    }
-}
-
-/// A dry run before any question is asked: if the database refuses it, the client gets the reason.
-#[derive(Default)]
-pub struct Probe {
-    messages: BytesMut,
-    /// The number of close messages that follow it.
-    closes: u8,
-}
-
-impl Probe {
-    /// Parses and plans a statement without executing it.
-    ///
-    /// # Errors
-    /// A text that contains a NUL character.
-    pub fn of_text(sql: &str) -> PgWireResult<Self> {
-        let mut messages = BytesMut::new();
-        // An unnamed statement leaves nothing behind, even if it cannot be planned.
-        frontend::parse("", sql, [], &mut messages)?;
-        bind(("", ""), &mut messages)?;
-        frontend::close(b'P', "", &mut messages)?;
-        Ok(Self { messages, closes: 1 })
-    }
-
-    /// Parses a text of several statements as a whole, without executing any.
-    ///
-    /// # Errors
-    /// As [`Self::of_text`].
-    pub fn of_texts(sql: &str) -> PgWireResult<Self> {
-        let mut messages = BytesMut::new();
-        frontend::parse("", &format!("SELECT people.read({})", dollars(sql)), [], &mut messages)?;
-        bind(("", ""), &mut messages)?;
-        frontend::execute("", 0, &mut messages)?;
-        frontend::close(b'P', "", &mut messages)?;
-        Ok(Self { messages, closes: 1 })
-    }
-
-    /// Binds a prepared statement to its values without executing it.
-    ///
-    /// # Errors
-    /// None known: it was decoded from a message.
-    pub fn of_bound(message: &mut Bind) -> PgWireResult<Self> {
-        let mut messages = BytesMut::new();
-        let portal = message.portal_name.replace(PROBE.to_owned());
-        message.encode(&mut messages)?;
-        message.portal_name = portal;
-        frontend::close(b'P', PROBE, &mut messages)?;
-        Ok(Self { messages, closes: 1 })
-    }
-}
-
-/// Binds a statement without parameters to a portal, whose rows are texts.
-pub fn bind((portal, statement): (&str, &str), into: &mut BytesMut) -> io::Result<()> {
-    let none = |(), _: &mut BytesMut| Ok(IsNull::Yes);
-    let bound = frontend::bind(portal, statement, [], [], none, [], into);
-    bound.map_err(|_| io::Error::from(io::ErrorKind::InvalidInput))
-}
-
-/// The name of this server's own statement, and of a portal that is created as a test.
+/// The name of the relay's own statement, and of its portal.
 const OWN: &str = "state of quorate";
 
-const PROBE: &str = "probe of quorate";
+const SYNC: &[u8] = b"S\0\0\0\x04";
+const FLUSH: &[u8] = b"H\0\0\0\x04";
 
-/// The database as a question sees it before it is answered.
-pub struct Database<'own> {
-    pub(super) relay: &'own Relay,
-    pub(super) says: &'own mut WriteHalf<UnixStream>,
+/// Binds a statement without parameters to a portal of the same name, whose rows are texts.
+pub fn bind(name: &str, into: &mut BytesMut) -> io::Result<()> {
+    let none = |(), _: &mut BytesMut| Ok(IsNull::Yes);
+    frontend::bind(name, name, [], [], none, [], into)
+        .map_err(|_| io::ErrorKind::InvalidInput.into())
 }
 
-impl Database<'_> {
-    /// The session's state, and that of the object that a message names; `None` after an earlier failure in the series.
-    ///
-    /// If a `probe` is refused, the client gets the reason and the result is also `None`. The probe may be alone in its
-    /// series, which has then ended.
-    ///
-    /// # Errors
-    /// An I/O error.
-    pub async fn state(
-        &mut self,
-        names: &Names,
-        (probe, is_alone): (Probe, bool),
-    ) -> PgWireResult<Option<Vec<Option<String>>>> {
-        let views = query::view::ALL.map(|it| it.name).join(",");
-        let sql = format!("{}, {}", STATE.replace("VIEWS", &views), names.asked());
-        Ok(self.run(&sql, probe, is_alone).await?)
+pub(super) fn cancellation() -> ErrorInfo {
+    wrong::info("ERROR", wrong::QUERY_CANCELED, "canceling statement due to user request")
+}
+
+/// A client's message.
+pub(super) struct Request {
+    pub kind: u8,
+    pub message: Bytes,
+    /// Its share of the user's memory, if it is long.
+    _held: Option<Held>,
+}
+
+/// The way from a client to its database.
+pub struct Database<'relay> {
+    pub(super) relay: &'relay Relay,
+    client: Messages<ReadHalf<MaybeTls>>,
+    socket: WriteHalf<UnixStream>,
+    /// Whether the client's current message is of the simple protocol, and so waits for a `ReadyForQuery` of its own.
+    pub(super) is_simple: bool,
+    /// What goes with the next message that is sent.
+    notices: BytesMut,
+    refusal: Option<ErrorInfo>,
+}
+
+impl<'relay> Database<'relay> {
+    pub(super) fn new(
+        relay: &'relay Relay,
+        client: Messages<ReadHalf<MaybeTls>>,
+        socket: WriteHalf<UnixStream>,
+    ) -> Self {
+        Self { relay, client, socket, is_simple: false, notices: BytesMut::new(), refusal: None }
     }
 
-    /// Runs a statement. False if that fails, of which the client hears as in [`Self::state`].
-    pub(super) async fn execute(&mut self, sql: &str, is_alone: bool) -> io::Result<bool> {
-        Ok(self.run(sql, Probe::default(), is_alone).await?.is_some())
-    }
-
-    /// Waits until the database has answered all that the client has sent. False if the current series has failed.
-    ///
-    /// An empty statement can be parsed in any transaction, even a failed one, and takes no snapshot.
-    pub(super) async fn catch_up(&mut self, is_alone: bool) -> io::Result<bool> {
-        let mut text = BytesMut::new();
-        frontend::parse(OWN, "", [], &mut text)?;
-        frontend::close(b'S', OWN, &mut text)?;
-        Ok(self.send(&text, 1, is_alone).await?.is_some())
-    }
-
-    /// Runs a statement and a probe, and returns the statement's first row.
-    async fn run(
-        &mut self,
-        sql: &str,
-        probe: Probe,
-        is_alone: bool,
-    ) -> io::Result<Option<Vec<Option<String>>>> {
-        let mut text = BytesMut::new();
-        frontend::parse(OWN, sql, [], &mut text)?;
-        bind((OWN, OWN), &mut text)?;
-        frontend::execute(OWN, 0, &mut text)?;
-        frontend::close(b'P', OWN, &mut text)?;
-        frontend::close(b'S', OWN, &mut text)?;
-        text.extend_from_slice(&probe.messages);
-        self.send(&text, 2 + probe.closes, is_alone).await
-    }
-
-    /// Sends messages out of the client's sight, and returns their first row. They begin with a `Parse`, and end with the
-    /// last of their `closes`.
-    async fn send(
-        &mut self,
-        messages: &[u8],
-        closes: u8,
-        is_alone: bool,
-    ) -> io::Result<Option<Vec<Option<String>>>> {
-        if self.relay.has_failed() {
-            return Ok(None);
+    /// The client's next message.
+    pub(super) async fn request(&mut self) -> PgWireResult<Request> {
+        let (kind, length) = self.client.head().await?.ok_or_else(left)?;
+        if length > MESSAGE_MOST {
+            return Err(wrong::fatal(
+                "54000",
+                format!("a message has {length} bytes, but at most {MESSAGE_MOST} are allowed"),
+            ));
         }
-        let (told, hears) = oneshot::channel();
-        // An earlier statement of ours that failed or was cancelled has left its names behind.
-        let mut text = BytesMut::new();
-        frontend::close(b'P', OWN, &mut text)?;
-        frontend::close(b'S', OWN, &mut text)?;
-        text.extend_from_slice(messages);
-        if is_alone {
-            frontend::sync(&mut text);
+        let user = self.relay.asker.user.name.as_str();
+        let held = (length > SHORT).then(|| self.relay.service.limits.keep(user, length));
+        let held = held.transpose().map_err(|cause| wrong::last(&cause))?;
+        Ok(Request { kind, message: self.client.whole().await?.ok_or_else(left)?, _held: held })
+    }
+
+    /// Sends whole messages. Nothing else writes to the database, so the protocol knows of every one.
+    pub async fn send(&mut self, messages: &[u8], hears: Hears) -> io::Result<()> {
+        let mut rest = messages;
+        while let Some(&[kind, ref length @ ..]) = rest.first_chunk::<5>() {
+            let sent = Sent {
+                kind,
+                hears,
+                notices: std::mem::take(&mut self.notices),
+                refusal: self.refusal.take(),
+            };
+            self.relay.asked().protocol.sent(sent);
+            rest = usize::try_from(u32::from_be_bytes(*length))
+                .ok()
+                .and_then(|length| rest[1..].get(length..))
+                .unwrap_or_default();
+        }
+        self.socket.write_all(messages).await
+    }
+
+    /// Tells the client something before the replies to the next message, unless that is skipped.
+    pub fn notify(&mut self, notices: Vec<String>) {
+        for notice in notices {
+            write(
+                &mut self.notices,
+                &PgWireBackendMessage::NoticeResponse(
+                    wrong::info("NOTICE", "00000", notice).into(),
+                ),
+            );
+        }
+    }
+
+    /// The same for an error that only the relay has heard.
+    pub fn report(&mut self, error: ErrorInfo) {
+        write(&mut self.notices, &PgWireBackendMessage::ErrorResponse(error.into()));
+    }
+
+    /// A statement that fails with our error, if it is sent next.
+    pub fn refusing(&mut self, cause: ErrorInfo) -> String {
+        self.refusal = Some(cause);
+        format!("SELECT \"{REFUSED}\"")
+    }
+
+    /// Answers the client's current message with our error.
+    pub async fn refuse(&mut self, cause: ErrorInfo) -> io::Result<()> {
+        let (sql, mut message) = (self.refusing(cause), BytesMut::new());
+        if self.is_simple {
+            frontend::query(&sql, &mut message)?;
         } else {
-            frontend::flush(&mut text);
+            frontend::parse(REFUSED, &sql, [], &mut message)?;
         }
-        {
-            let mut asked = self.relay.asked();
-            let hidden = Reply::Done { is_told: false };
-            asked.replies.extend([hidden, hidden, Reply::Own]);
-            let (begun, row) = (false, Vec::new());
-            asked.own = Some(Own { begun, is_alone, closes, row, told: Some(told) });
-        }
-        self.says.write_all(&text).await?;
-        Ok(hears.await.unwrap_or_default())
+        self.send(&message, Hears::All).await
     }
 
-    /// Marks the new series as a text whose statements are executed one by one: the client gets columns, rows and
-    /// completions.
-    pub fn begins_text(&self) {
-        let mut asked = self.relay.asked();
-        let own = asked.sent;
-        asked.texts.insert(own);
+    fn mode(&self) -> Mode {
+        self.relay.asked().protocol.mode
     }
 
-    /// Executes the pending part of a text.
+    /// The transaction block, as far as the database has answered.
+    pub fn block(&self) -> Block {
+        self.relay.asked().protocol.block
+    }
+
+    /// Waits until the database has answered all that it was sent. False if it will skip the next message.
+    pub async fn settle(&mut self) -> PgWireResult<bool> {
+        while !self.relay.asked().protocol.is_settled() || self.mode() == Mode::CopyingIn {
+            self.socket.write_all(FLUSH).await?;
+            while !self.relay.asked().protocol.is_settled() {
+                tokio::select! {
+                    () = self.relay.settles.notified() => {}
+                    () = self.client.left() => return Err(left().into()),
+                }
+            }
+            self.copy_in().await?;
+        }
+        Ok(self.mode() != Mode::Skipping)
+    }
+
+    /// Passes on the rows of a `COPY` while it lasts.
     ///
-    /// # Errors
-    /// An I/O error.
-    pub async fn does(&mut self, instead: &mut Instead) -> io::Result<()> {
-        self.relay.goes_on().await;
-        self.relay.heeds(instead);
-        self.says.write_all(&std::mem::take(&mut instead.messages)).await
+    /// PostgreSQL ignores a `Sync` while it copies, but answers it once a row has failed. The relay would not know which
+    /// happened. So it keeps each back, and sends those after the last rows if the copy fails by itself.
+    async fn copy_in(&mut self) -> PgWireResult<()> {
+        let mut syncs_after_rows: Option<usize> = None;
+        while self.mode() == Mode::CopyingIn {
+            let (kind, _) = tokio::select! {
+                () = self.relay.settles.notified() => continue,
+                head = self.client.head() => head?.ok_or_else(left)?,
+            };
+            if !matches!(kind, b'd' | b'c' | b'f' | b'S' | b'H') {
+                let mut failure = BytesMut::new();
+                frontend::copy_fail(
+                    "another message came before the end of the rows",
+                    &mut failure,
+                )?;
+                self.send(&failure, Hears::All).await?;
+                break;
+            }
+            let request = self.request().await?;
+            match kind {
+                b'S' => syncs_after_rows = syncs_after_rows.map(|count| count + 1),
+                b'H' => {}
+                _ => {
+                    syncs_after_rows = (kind == b'd').then_some(0);
+                    self.send(&request.message, Hears::All).await?;
+                }
+            }
+        }
+        for _ in 0..syncs_after_rows.unwrap_or(0) {
+            self.send(SYNC, Hears::All).await?;
+        }
+        Ok(())
     }
 
-    /// Notes that this server is answering a question: PostgreSQL is idle meanwhile, and takes a new turn to compute
-    /// with the answer.
-    pub fn waits(&self) {
+    /// Sends messages to a settled database and waits for their replies; returns their error, if they have one.
+    async fn exchange(&mut self, messages: &[u8], hears: Hears) -> PgWireResult<Option<ErrorInfo>> {
+        self.relay.asked().protocol.error = None;
+        self.send(messages, hears).await?;
+        self.settle().await?;
+        Ok(self.relay.asked().protocol.error.take())
+    }
+
+    /// Runs a text of the simple protocol in a settled database; returns its error, if it has one.
+    pub async fn query(&mut self, sql: &str, hears: Hears) -> PgWireResult<Option<ErrorInfo>> {
+        let mut message = BytesMut::new();
+        frontend::query(sql, &mut message)?;
+        self.exchange(&message, hears).await
+    }
+
+    /// Ends an open series out of the client's sight, so that the database says which block it is in.
+    pub async fn sync(&mut self) -> PgWireResult<()> {
+        if self.relay.asked().protocol.is_series_open {
+            self.exchange(SYNC, Hears::Errors).await?;
+        }
+        Ok(())
+    }
+
+    /// Sends extended messages of the relay's own to a settled database, ahead of the client's current message.
+    ///
+    /// False if they fail. The client has then heard the error as that of its message, which only needs [`Self::end`].
+    pub async fn probe(&mut self, mut messages: BytesMut) -> PgWireResult<bool> {
+        // They must neither open a transaction around a simple query, nor end that of the client's series.
+        if self.is_simple && !self.relay.asked().protocol.is_series_open {
+            messages.extend_from_slice(SYNC);
+        }
+        let has_failed = self.exchange(&messages, Hears::Errors).await?.is_some();
+        if has_failed && self.is_simple {
+            self.sync().await?;
+        }
+        Ok(!has_failed)
+    }
+
+    /// Runs a statement as a [`Self::probe`], after some others; returns its row unless one fails.
+    pub async fn execute(
+        &mut self,
+        mut messages: BytesMut,
+        sql: &str,
+    ) -> PgWireResult<Option<Vec<Option<String>>>> {
+        let close = |messages: &mut BytesMut| {
+            frontend::close(b'P', OWN, messages).and_then(|()| frontend::close(b'S', OWN, messages))
+        };
+        // An earlier statement of ours that failed has left its names behind.
+        close(&mut messages)?;
+        frontend::parse(OWN, sql, [], &mut messages)?;
+        bind(OWN, &mut messages)?;
+        frontend::execute(OWN, 0, &mut messages)?;
+        close(&mut messages)?;
+        Ok(self
+            .probe(messages)
+            .await?
+            .then(|| std::mem::take(&mut self.relay.asked().protocol.row)))
+    }
+
+    /// Ends the client's current message, whose results or error it has heard. An empty text discards the unnamed statement, as
+    /// its own would have.
+    pub async fn end(&mut self) -> io::Result<()> {
+        if self.is_simple { self.send(b"Q\0\0\0\x05\0", Hears::End).await } else { Ok(()) }
+    }
+
+    /// Lets this server work on a question until its client cancels or leaves. PostgreSQL is idle meanwhile, and then takes a new turn.
+    pub async fn answering<T>(
+        &mut self,
+        work: impl Future<Output = PgWireResult<T>>,
+    ) -> io::Result<Result<T, ErrorInfo>> {
         if let Some(busy) = &mut self.relay.asked().busy {
+            if busy.cancelled.is_some() {
+                return Ok(Err(cancellation()));
+            }
             (busy.asks, busy.counted) = (true, None);
             busy.turn.waits();
         }
+        let outcome = tokio::select! {
+            biased;
+            outcome = work => outcome.map_err(ErrorInfo::from),
+            () = self.relay.cancels.notified() => Err(cancellation()),
+            () = self.client.left() => return Err(left()),
+        };
+        self.relay.goes_on().await;
+        Ok(outcome)
     }
+}
 
-    /// Whether the client is in a transaction of its own.
-    pub fn is_in_transaction(&self) -> bool {
-        self.relay.asked().state.transaction == b'T'
-    }
-
-    /// Whether anything failed since the last call.
-    pub fn went_wrong(&self) -> bool {
-        std::mem::take(&mut self.relay.asked().state.went_wrong)
-    }
+fn left() -> io::Error {
+    io::ErrorKind::UnexpectedEof.into()
 }

@@ -9,12 +9,12 @@
 //! first, the transaction has failed, and the plans stay outdated. Before the second, the relay waits until the rollback
 //! is done, finds that the session still holds its tables, and discards the plans.
 
-use std::io;
-
-use bytes::Bytes;
+use bytes::{Bytes, BytesMut};
+use pgwire::error::PgWireResult;
 use query::split::statements;
 
 use super::database::Database;
+use super::protocol::Block;
 use crate::postgres::messages::statement_text;
 use crate::postgres::statement::{Command, command};
 
@@ -27,13 +27,13 @@ pub(super) struct Plans {
 impl Plans {
     /// Discards outdated plans before the statement that `message` begins.
     ///
-    /// False if the series has failed. A message that is a whole series has then been answered with that error.
+    /// False if that message is over: it is skipped, or has had its error.
     pub async fn renew(
         &mut self,
         database: &mut Database<'_>,
         kind: u8,
         message: &Bytes,
-    ) -> io::Result<bool> {
+    ) -> PgWireResult<bool> {
         let relay = database.relay;
         let Some(postmaster) = relay.postmaster.get() else { return Ok(true) };
         let (name, (session, _)) = (relay.asker.database, relay.process);
@@ -41,8 +41,7 @@ impl Plans {
         if !self.may_be_outdated {
             return Ok(true);
         }
-        let is_alone = matches!(kind, b'Q' | b'F');
-        if !database.catch_up(is_alone).await? {
+        if !database.settle().await? {
             return Ok(false);
         }
         if !postmaster.holds_tables(name, session).await.unwrap_or(true) {
@@ -50,15 +49,15 @@ impl Plans {
             self.may_be_outdated = false;
             return Ok(true);
         }
-        if relay.is_in_failed_transaction() {
+        if database.block() == Block::Failed {
             // Nothing can be put between the statements of one text. But returning to a savepoint twice does no more than
             // returning once, so it is done ahead.
             let Some(rollback) = leading_rollback(kind, message) else { return Ok(true) };
-            if !database.execute(&rollback, is_alone).await? {
+            if database.execute(BytesMut::new(), &rollback).await?.is_none() {
                 return Ok(false);
             }
         }
-        let is_done = database.execute("DISCARD PLANS", is_alone).await?;
+        let is_done = database.execute(BytesMut::new(), "DISCARD PLANS").await?.is_some();
         self.may_be_outdated = !is_done;
         Ok(is_done)
     }
