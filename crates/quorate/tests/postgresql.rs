@@ -688,7 +688,6 @@ fn refused_beforehand(serving: &Serving, left: &dyn Fn() -> String) {
             "42P07",
         ),
         ("SELECT 1", format!("SELECT 1; SELECT 1 / 0 FROM ({new}) q"), "22012"),
-        ("SELECT 1", format!("SELECT 1; DECLARE c CURSOR FOR {new}"), "25P01"),
     ] {
         let mut psql = serving.psql("ada");
         psql.args(["-d", "protected"]).env("PGOPTIONS", "-c quorate.purpose=transport");

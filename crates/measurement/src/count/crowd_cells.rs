@@ -92,11 +92,10 @@ impl CrowdCells {
             })
             .collect();
         let middle = |sector: &Sector| Point::new(sector.lat, sector.lon);
-        let venue: Vec<Point> = land
+        let venue: Vec<&Sector> = land
             .sectors
             .iter()
             .filter(|sector| districts[usize::from(sector.district)] == Some(true))
-            .map(middle)
             .collect();
         let authorities = codes.list(Dimension::Lad);
         let home = |(sector, position): (&Sector, &u32)| {
@@ -104,7 +103,11 @@ impl CrowdCells {
                 .ok()
                 .and_then(|at| authorities.labels().get(at))
                 .filter(|code| *code != UNKNOWN);
-            let is_near = venue.iter().any(|point| point.distance_m(middle(sector)) <= REACH_M);
+            // Nobody counts in their own district, so only the masts of another can take a home for the venue.
+            let is_near = venue.iter().any(|other| {
+                other.district != sector.district
+                    && middle(other).distance_m(middle(sector)) <= REACH_M
+            });
             Home {
                 district: sector.district.into(),
                 is_covered: districts[usize::from(sector.district)].is_some(),

@@ -19,6 +19,12 @@ pub const RETURNING: f64 = 0.75;
 /// A person's outings go to so many places, however long the period.
 pub const PLACES_EACH: f64 = 2.5;
 
+/// Most jobs lie in this share of the places.
+pub const PLACES_WITH_JOBS: f64 = 1.0 / 3.0;
+
+/// The hours of a stay away from home.
+pub const HOURS_AWAY: f64 = 3.0;
+
 /// Foreign SIMs for each customer.
 pub const FOREIGN_SIMS: f64 = 0.05;
 
@@ -97,7 +103,7 @@ const fn minutes(view: View) -> f64 {
     match view {
         View::Visit | View::LocatedVisit => 5.0,
         View::Trip => 20.0,
-        _ => 180.0,
+        _ => 60.0 * HOURS_AWAY,
     }
 }
 

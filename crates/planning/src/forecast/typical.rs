@@ -4,7 +4,7 @@ use publication::View;
 use publication::dimension::{Dimension, Role};
 
 use super::cell::{Cell, Leg};
-use super::habits::Share;
+use super::habits::{HOURS_AWAY, PLACES_WITH_JOBS, Share};
 
 /// A dimension that spreads rows over so many equal values. A second place has only those near the first.
 pub struct Split {
@@ -38,12 +38,16 @@ pub fn people(view: View, has_residents: bool, customers: f64, splits: &[Split])
             cell.living_there = 0.0;
         }
         let has_work = places.iter().any(|place| place.dimension.role() == Some(Role::Workplace));
-        cell.going_to_work = has_work.then_some(cell.going_there);
+        cell.going_to_work = has_work.then_some(cell.going_there / PLACES_WITH_JOBS);
     }
     for Split { dimension, values } in splits.iter().filter(|split| !is_place(split)) {
         let share = Share::all(1.0 / values);
         match dimension {
             Dimension::Day | Dimension::DayType => cell.days /= values,
+            // Footfall has a visitor in each hour of a stay.
+            Dimension::Hour if !has_residents => {
+                cell.rows = cell.rows.times(Share::all(HOURS_AWAY / values));
+            }
             _ if dimension.is_of_sites() => cell.visits_a_day /= values,
             _ if dimension.partitions_people() || dimension.divides_districts() => {
                 cell.of_people /= values;
