@@ -47,7 +47,7 @@ fn two_officers_release_one_past_event_at_a_listed_venue_to_one_authority() {
     let released = second.decide("brief", id);
     assert_eq!(released.status, 303, "{}", released.body);
     assert!(attendance(&mut police, &page).is_some_and(|it| (4_700..7_700).contains(&it)));
-    assert!(police.get(&page).body.contains("<li>At least "), "an excess only bounds an origin");
+    assert!(police.get(&page).body.contains("<li>About "), "the main origin is named");
     assert_eq!(other.get(&page).status, 404);
     assert_eq!(before.get(&page).status, 403, "under a policy without the venue");
     for public in ["/transparency", "/register?release=event-briefs"] {
