@@ -71,6 +71,12 @@ impl Load<'_> {
     ///
     /// A restored vault has not seen the later ones, and lacks their marks. New strata are always safe, also if the ledger cannot be read.
     fn has_charged_strata(&self) -> bool {
+        // Reading a ledger that has not begun would make its key, even in a dry run.
+        if !std::fs::read_dir(self.instance.ledger_dir())
+            .is_ok_and(|mut files| files.next().is_some())
+        {
+            return false;
+        }
         let Ok(history) = vault::books::read_ledger(self.instance) else { return false };
         let (present, earlier) = (&self.record.homes, &self.lists.history.homes_of_same_strata);
         let charged =
