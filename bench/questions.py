@@ -30,10 +30,7 @@ VIEWS = {
         ["category", "site", "hour", "day"],
         ["category = 'News'", "site = 'bbc.co.uk'", "hour >= 18", "minutes >= 2"],
     ),
-    "presence": (
-        ["v.district", "hour", "day"],
-        ["v.district = 'SG1'", "hour BETWEEN 7 AND 9"],
-    ),
+    "presence": (["v.district", "hour", "day"], ["v.district = 'SG1'", "hour BETWEEN 7 AND 9"]),
     "stay": (
         ["v.district", "v.lad", "segment", "dwell", "daypart", "day"],
         ["segment = 'visitor'", "minutes >= 60", "v.district = 'SG1'"],
@@ -70,9 +67,7 @@ def question(rng: random.Random) -> str:
 
 def run(folder: str, *words: str) -> subprocess.CompletedProcess[str]:
     command = [str(PROGRAM), *words]
-    return subprocess.run(
-        command, cwd=FOLDER / folder, capture_output=True, text=True, check=False
-    )
+    return subprocess.run(command, cwd=FOLDER / folder, capture_output=True, text=True, check=False)
 
 
 def ask(operator: str, *words: str) -> dict[str, Any]:
@@ -87,9 +82,7 @@ def copy(source: str, target: str) -> None:
     shutil.rmtree(FOLDER / target, ignore_errors=True)
     shutil.copytree(FOLDER / source, FOLDER / target)
     config = FOLDER / target / "data/quorate.toml"
-    config.write_text(
-        config.read_text().replace(str(FOLDER / source), str(FOLDER / target))
-    )
+    config.write_text(config.read_text().replace(str(FOLDER / source), str(FOLDER / target)))
 
 
 def prepare() -> None:
@@ -97,21 +90,15 @@ def prepare() -> None:
     size = ["--subscribers", SIMS, "--days", DAYS, "--pages", "3", "--origin", "SG"]
     world = run(".", "simulate", "--dir", "world", "--first-day", "2026-10-02", *size)
     world.check_returncode()
-    run(
-        "released", "init", "data", "--keys", str(FOLDER / "released/keys")
-    ).check_returncode()
+    run("released", "init", "data", "--keys", str(FOLDER / "released/keys")).check_returncode()
     run("released/data", "ingest", str(FOLDER / "world/raw")).check_returncode()
     # Among all districts of Britain, nearly all empty, any forecast would be within 20 points.
     areas = world.stdout.splitlines()[0].split(" in ")[-1].split()
     policy = FOLDER / "released/data/policy/policy.toml"
-    policy.write_text(
-        policy.read_text().replace("coverage = []", f"coverage = {areas}")
-    )
+    policy.write_text(policy.read_text().replace("coverage = []", f"coverage = {areas}"))
     copy("released", "generous")
     policy = FOLDER / "generous/data/policy/policy.toml"
-    text = (
-        policy.read_text().split("[importance]")[0].replace("within_percent = 10", "")
-    )
+    text = policy.read_text().split("[importance]")[0].replace("within_percent = 10", "")
     for old, new in [("0.05", "0.4"), ("0.0045", "0.4"), ("0.0005", "0.01")]:
         text = text.replace(f'"{old}"', f'"{new}"')
     policy.write_text(text + "[products]\n")
@@ -141,8 +128,7 @@ def score(sql: str) -> dict[str, float]:
     threshold = re.search(r"published if at least (\d+)", plan)
     answer = ask("asked", sql)
     rho, shown, groups = (
-        sum(float(it[key]) for it in answer["questions"])
-        for key in ["rho", "groups_published", "groups_asked"]
+        sum(float(it[key]) for it in answer["questions"]) for key in ["rho", "groups_published", "groups_asked"]
     )
     hidden_at_most = (groups - shown) * int(threshold[1]) if threshold else 0
     people = max(1, hidden_at_most + sum(row["people"] for row in answer["rows"]))
@@ -150,22 +136,11 @@ def score(sql: str) -> dict[str, float]:
     if sure < 0.97 * people:
         truth = true_groups(sql)
         found = {row["key"]: row for row in answer["rows"] if row["n"]}
-        pairs = [
-            (row, found[row["key"]])
-            for row in truth
-            if row["key"] in found and row["n"]
-        ]
-        near = sum(
-            row["people"] for row, own in pairs if abs(own["n"] / row["n"] - 1) <= 0.1
-        )
+        pairs = [(row, found[row["key"]]) for row in truth if row["key"] in found and row["n"]]
+        near = sum(row["people"] for row, own in pairs if abs(own["n"] / row["n"] - 1) <= 0.1)
         sure = sum(row["people"] for row, own in pairs if is_sure(own))
         people = max(1, sum(row["people"] for row in truth))
-    figures = {
-        "rho": rho,
-        "near": near / people,
-        "sure": sure / people,
-        "people": people,
-    }
+    figures = {"rho": rho, "near": near / people, "sure": sure / people, "people": people}
     figures["shown"] = 100 * shown / max(1, groups)
     if expected:
         figures["expected"] = float(expected[1].replace("no", "0"))
@@ -175,9 +150,7 @@ def score(sql: str) -> dict[str, float]:
 
 def count_figures(statements: list[str], rng: random.Random) -> None:
     """Whether each charged question returns a figure, and each offer after a refusal."""
-    districts = ask(
-        "asked", "SELECT district FROM released.residents__district ORDER BY 1"
-    )["rows"]
+    districts = ask("asked", "SELECT district FROM released.residents__district ORDER BY 1")["rows"]
     outcomes: Counter[str] = Counter()
     for number, sql in enumerate(statements):
         if number % 2:
@@ -190,39 +163,20 @@ def count_figures(statements: list[str], rng: random.Random) -> None:
                 else "s.district"
             )
             sql = sql.replace("SG1", town).replace("s.area = 'SG'", "true")
-            sql = sql.replace(
-                " GROUP BY",
-                f" {'AND' if 'WHERE' in sql else 'WHERE'} {place} = '{town}' GROUP BY",
-            )
+            sql = sql.replace(" GROUP BY", f" {'AND' if 'WHERE' in sql else 'WHERE'} {place} = '{town}' GROUP BY")
         sql, kind = sql.replace(f", {PEOPLE} + 0 AS people", ""), "question"
         done = run("asked/data", "query", "--json", sql)
-        if offer := re.search(
-            r'coarser question: ([^"\n]*)', done.stdout + done.stderr
-        ):
-            done, kind = (
-                run(
-                    "asked/data",
-                    "query",
-                    "--json",
-                    offer[1].replace("AS people", "AS n"),
-                ),
-                "offer",
-            )
+        if offer := re.search(r'coarser question: ([^"\n]*)', done.stdout + done.stderr):
+            done, kind = (run("asked/data", "query", "--json", offer[1].replace("AS people", "AS n")), "offer")
         outcome = f"{kind} refused"
         if not done.returncode:
             answer = json.loads(done.stdout)
-            price = (
-                "charged"
-                if any(float(paid["rho"]) for paid in answer["questions"])
-                else "free"
-            )
-            outcome = f"{kind} {price}, {'with' if any(row['n'] for row in answer['rows']) else 'without'} a figure"
+            price = "charged" if any(float(paid["rho"]) for paid in answer["questions"]) else "free"
+            has_figure = any(row["n"] for row in answer["rows"])
+            outcome = f"{kind} {price}, {'with' if has_figure else 'without'} a figure"
         outcomes[outcome] += 1
         print(outcome, sql, flush=True)
-    print(
-        *(f"{count} x {outcome}" for outcome, count in sorted(outcomes.items())),
-        sep="\n",
-    )
+    print(*(f"{count} x {outcome}" for outcome, count in sorted(outcomes.items())), sep="\n")
 
 
 def main() -> None:
@@ -232,20 +186,15 @@ def main() -> None:
         prepare()
     copy("released", "asked")
     if "--towns" in sys.argv:
-        return count_figures(statements[:60], rng)
+        count_figures(statements[:60], rng)
+        return
     scores = [score(sql) for sql in statements]
     print(f"{len(scores)} questions cost rho {sum(it['rho'] for it in scores):.5f}")
     for name, what in [("near", "numbers"), ("sure", "intervals")]:
-        pooled = sum(it[name] * it["people"] for it in scores) / sum(
-            it["people"] for it in scores
-        )
+        pooled = sum(it[name] * it["people"] for it in scores) / sum(it["people"] for it in scores)
         mean = sum(it[name] for it in scores) / len(scores)
-        print(
-            f"people in {what} within 10 %: {pooled:.0%} of all, {mean:.0%} of a mean question"
-        )
-    honest = [
-        abs(it["shown"] - it["expected"]) <= 20 for it in scores if "expected" in it
-    ]
+        print(f"people in {what} within 10 %: {pooled:.0%} of all, {mean:.0%} of a mean question")
+    honest = [abs(it["shown"] - it["expected"]) <= 20 for it in scores if "expected" in it]
     print(f"forecasts within 20 points: {sum(honest)} of {len(honest)}")
 
 
