@@ -31,8 +31,8 @@ pub struct Moved {
     pub other_consent: Affected,
     /// Numbers and accounts that no earlier list had.
     pub arrived: Affected,
-    /// The persons who get a number or account that was known and not theirs.
-    pub successors: RoaringBitmap,
+    /// The persons who get a number or account for a day on which they did not have it, whoever else did.
+    pub new_holders: RoaringBitmap,
     /// How many numbers of counted people lose some day of the month.
     pub contracts_cut: u64,
     /// How many numbers lose their consent for some day.
@@ -65,6 +65,11 @@ impl Moved {
     /// Records the entries of one pseudonym `now` and `before`.
     pub fn note(&mut self, before: &[Holding], now: &[Holding], is_excluded: impl Fn(u32) -> bool) {
         if before.is_empty() {
+            self.new_holders.extend(
+                now.iter()
+                    .filter(|(tenure, _)| days_of(*tenure) >> FIRST_DAY != 0)
+                    .filter_map(|(_, status)| status.holder()),
+            );
             for &(tenure, _) in now.iter().filter(|(_, status)| status.ordinal().is_some()) {
                 self.arrived.add(days_of(tenure), self.loaded);
             }
@@ -74,6 +79,7 @@ impl Moved {
         let (mut is_cut, mut loses_consent) = (false, false);
         for number in FIRST_DAY..64 {
             let (was, is, day) = (status_on(before, number), status_on(now, number), 1 << number);
+            self.new_holders.extend(is.holder().filter(|_| !has_day(was, is)));
             match (was.ordinal(), is.ordinal()) {
                 (None, None) => {}
                 (Some(person), Some(successor)) if person == successor => {
@@ -109,10 +115,33 @@ impl Moved {
     }
 }
 
+/// Whether the holder that a day `is` given to had it already, and its rows too if these now count.
+fn has_day(was: Status, is: Status) -> bool {
+    was.holder() == is.holder() && (is.ordinal().is_none() || was.ordinal().is_some())
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::record::calendar::ALWAYS;
+
+    /// A mark decides whether a person counts, so it must not depend on anybody else (privacy strata.md).
+    #[test]
+    fn a_new_holder_is_noted_with_or_without_an_earlier_one_and_also_on_returning() {
+        let [ann, bob] = [1, 2].map(|person| Status::person(person, false));
+        let new_holders = |before: &[Holding], now: &[Holding]| {
+            let mut moved = Moved::new(0b1111 << 32);
+            moved.note(before, now, |_| false);
+            Vec::from_iter(moved.new_holders)
+        };
+        let handed_over = [((0, 40), ann), ((45, 62), bob)];
+        assert_eq!(new_holders(&handed_over[..1], &handed_over), [2]);
+        assert_eq!(new_holders(&[], &handed_over[1..]), [2]);
+        assert_eq!(new_holders(&handed_over, &[((0, 33), ann), ((34, 62), bob)]), [2]);
+        let merged = [(ALWAYS, ann), (crate::people::register::FORMERLY, Status::beside(2))];
+        assert_eq!(new_holders(&merged, &[(ALWAYS, bob)]), [2]);
+        assert_eq!(new_holders(&[(ALWAYS, ann)], &[((0, 40), Status::person(1, true))]), [0; 0]);
+    }
 
     #[test]
     fn a_number_moves_on_the_days_on_which_it_is_of_somebody_else() {

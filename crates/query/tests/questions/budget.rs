@@ -166,6 +166,8 @@ fn areas_share_their_cost_through_nightly_lists_and_no_mover_pays_in_two() {
     // The marks outlast a move within the area, and a number that gets another account.
     load_homes(&operator, 1..6, "M1 2AA", "account", None).unwrap();
     load_homes(&operator, 6..7, "M1 1AA", "second-account", None).unwrap();
+    // Nor does the holder of an unknown number count, or the mark would tell whether anybody had it before.
+    load_homes(&operator, 900_000..900_001, "M1 1AA", "account", None).unwrap();
     assert_eq!(residents()[1], south + 2);
     assert!(residents()[2] >= all - 1);
     ask(&operator, "", &people("area = 'M'")).unwrap();

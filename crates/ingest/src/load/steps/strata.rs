@@ -2,6 +2,7 @@
 //!
 //! Say that Leeds was asked about on Monday, and Tuesday's list moves Ann from there to York. If she counted in a question
 //! about York, she would pay twice. So she is marked, and left out of the questions that only some areas pay for.
+//! A new customer is marked too, since an earlier list may have given their records to somebody in Leeds.
 //! Proof: ../../../../privacy/src/strata.md.
 
 use std::collections::BTreeMap;
@@ -20,7 +21,7 @@ use super::Load;
 use crate::record::schema::Class;
 use crate::sources::discovery::SourceFile;
 
-/// 5 % of a district's people: more than ten times as many as usually arrive from other areas in a month.
+/// 5 % of a district's people: a few times as many as usually join, or arrive from other areas, in a month.
 const MOVERS_PERCENT: u64 = 5;
 
 /// 50 people: fewer make no published group.
@@ -61,7 +62,7 @@ impl Load<'_> {
         {
             let code = &self.geography.districts[usize::from(district)].code;
             self.mass_changes.entry(Class::Customers).or_insert(format!(
-                "{movers} of the {all} people of {code} have come from another area or taken another's number, since areas were first asked about"
+                "{movers} of the {all} people of {code} are new, or have come from another area or got a further number, since areas were first asked about"
             ));
         }
         Ok(keeps_strata)
@@ -115,8 +116,8 @@ impl Load<'_> {
             {
                 let was_marked = marks.is_some_and(|marks| marks[row] != 0);
                 // The home of a child is deleted, so a later list could not be compared with it.
-                let is_marked = areas_before.next().is_some_and(|before| before != area(sector))
-                    || self.people.moved.successors.contains(person)
+                let is_marked = areas_before.next().is_none_or(|before| before != area(sector))
+                    || self.people.moved.new_holders.contains(person)
                     || self.people.excluded.children.contains(person)
                     || was_marked;
                 has_new |= is_marked && !was_marked;

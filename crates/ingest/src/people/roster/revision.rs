@@ -57,11 +57,6 @@ impl Revision<'_> {
                 self.merge_holders(&known, &mut now);
                 self.date_consent(&known, &stated, &mut now);
                 self.link_former_holders(&known, &mut now);
-                let is_new =
-                    |person: &u32| known.iter().all(|(_, status)| status.holder() != Some(*person));
-                self.moved
-                    .successors
-                    .extend(now.iter().filter_map(|(_, status)| status.holder()).filter(is_new));
             }
             if now != known {
                 self.moved.note(&known, &now, |person| self.excluded.contains(person));
