@@ -88,9 +88,9 @@ pub(super) fn tables(
     counts: &[Bounded],
     entropy: &mut dyn Entropy,
 ) -> Result<Outcome> {
-    // Each table of an event stands alone, like the answer to one question (planning crowd.md).
+    // Noise protects the sums between the tables of an event (planning crowd.md).
     if plan.is_of_event() {
-        return Ok(Outcome::default());
+        return Ok(Outcome { left_alone: Some(plan.floor.people().into()), ..Outcome::default() });
     }
     // Noise protects the sums between a pooled table and the others (planning pools.md).
     let beside_pools = plan.has_tables_beside_pools().then(|| f64::from(plan.floor.people()));

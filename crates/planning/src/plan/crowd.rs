@@ -87,6 +87,16 @@ impl CrowdTable {
         }
     }
 
+    /// Whether its cells add up to the same people as those of another table. Noise then protects its hidden ones (crowd.md).
+    const fn divides_a_total(self, days: usize) -> bool {
+        match self {
+            Self::Hours => false,
+            // Of two days, it alone has the people who came on both.
+            Self::Sightings => days == 1,
+            _ => true,
+        }
+    }
+
     #[must_use]
     pub const fn is_of_network(self) -> bool {
         matches!(self, Self::NetworkSightings | Self::NetworkHours | Self::NetworkHomes)
@@ -183,10 +193,8 @@ impl Gathering {
             CrowdTable::Ages | CrowdTable::Genders => terms.has_profile,
             _ => !table.is_of_network() || self.days.contains(&self.ordinary_day),
         };
-        let families = CrowdTable::ALL
-            .into_iter()
-            .filter(is_wanted)
-            .map(|table| self.family(table, terms.count));
+        let families =
+            CrowdTable::ALL.into_iter().filter(is_wanted).map(|table| self.family(table, terms));
         let families = families
             .collect::<Result<_, _>>()
             .map_err(|cause| Error::policy(Code::P05, cause.to_string()))?;
@@ -237,29 +245,66 @@ impl Gathering {
         cells.into_iter().map(CrowdCell::label).collect()
     }
 
-    fn family(&self, table: CrowdTable, count: Budget) -> Result<Family, OutOfRange> {
+    fn family(&self, table: CrowdTable, terms: &Terms<'_>) -> Result<Family, OutOfRange> {
         let cells_of_person = match table {
             CrowdTable::Sightings => self.days.len(),
             CrowdTable::Hours | CrowdTable::NetworkHours => build_up(&self.hours).len(),
             _ => 1,
         };
         let part = |whole: u64| (whole * table.price_percent() / 100).max(1);
+        let limit = CellLimit::new(cells_of_person.try_into().unwrap_or(u32::MAX))?;
+        // The variance is L / 2ρ, so this price gives noise of the floor's size.
+        let of_floor =
+            500_000_000 * u64::from(limit.cells()) / u64::from(terms.floor.people()).pow(2);
+        let most = if table.divides_a_total(self.days.len()) { of_floor.max(1) } else { u64::MAX };
         let marginal = Marginal {
             name: table.name().to_owned(),
             rows: true,
             by: Vec::new(),
-            rho: Rho::from_nano(part(count.rho.nano()))?,
-            delta: Delta::from_atto(part(count.delta.atto()))?,
+            rho: Rho::from_nano(part(terms.count.rho.nano()).min(most))?,
+            delta: Delta::from_atto(part(terms.count.delta.atto()))?,
             weights: None,
             sums: Vec::new(),
             quantiles: None,
         };
         Ok(Family {
             rows: vec![Dimension::Day, CELL],
-            limit: CellLimit::new(cells_of_person.try_into().unwrap_or(u32::MAX))?,
+            limit,
             quality: None,
             marginals: vec![marginal],
             remainders: Vec::new(),
         })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::policy::Within;
+
+    #[test]
+    fn no_accuracy_lets_one_table_give_the_hidden_cells_of_another() {
+        let day = jiff::civil::date(2026, 10, 7);
+        let gathering = Gathering {
+            districts: BTreeSet::new(),
+            hours: 19..22,
+            days: [day].into(),
+            ordinary_day: day,
+        };
+        for (within, floor) in Within::all().flat_map(|within| [(within, 50), (within, 200)]) {
+            let count = Budget { rho: within.rho(CellLimit::ONE), delta: "1e-12".parse().unwrap() };
+            let terms = Terms {
+                count,
+                floor: privacy::Floor::new(floor).unwrap(),
+                policy_hash: "",
+                has_profile: true,
+            };
+            for table in CrowdTable::ALL.into_iter().filter(|table| *table != CrowdTable::Hours) {
+                let family = gathering.family(table, &terms).unwrap();
+                let variance =
+                    500_000_000 * u64::from(family.limit.cells()) / family.marginals[0].rho.nano();
+                assert!(variance >= u64::from(floor).pow(2), "{table:?} within {within}");
+            }
+        }
     }
 }
