@@ -166,3 +166,36 @@ fn members_who_pay_less_than_the_plan_costs_get_nothing() {
     assert!(night(&world, &draws, 4).unwrap_err().to_string().contains("costs more"));
     assert!(draws.into_inner() == 0 && world.open().unwrap().history().charged().is_empty());
 }
+
+#[test]
+fn a_member_who_waited_gets_no_figures_that_were_withdrawn_from_all_others() {
+    let codes = codes();
+    let (world, mut entropy) = (World::new(0, &codes), SeededEntropy::new(1));
+    world.disk.restart(None);
+    let mut executor = world.executor(world.open().unwrap(), FOLDERS[1], &mut entropy);
+    executor.lists_hidden = false;
+    let plan = plan_of(&["Harbour", "Market"], &codes);
+    let members = members(&plan, 3);
+    executor
+        .draw_round(plan, members, |_, _| Ok(Some(Sealed::of(vec![vec![9_000, 5_000]]))))
+        .unwrap();
+    let folder = &StoredRound::folders(&world.disk, Path::new(FOLDERS[1]))[0];
+    let round = StoredRound::read(&world.disk, folder).unwrap();
+    let mut withdrawals = Vec::new();
+    for member in round.owed(executor.ledger.history()).into_iter().take(2) {
+        let plan = plan_of(&[&member.zones[0].name], &codes);
+        let cut = executor.publish_cut(&round, member, &plan, &|_, _| "page".to_owned()).unwrap();
+        let [by, reason] = ["officer", "a broken feed"].map(str::to_owned);
+        withdrawals.push(ledger::Withdrawal {
+            charge: member.charge.clone(),
+            release: cut.publication.manifest.id,
+            by,
+            reason,
+        });
+    }
+    for (withdrawal, waiting) in withdrawals.into_iter().zip([1, 0]) {
+        let now = vault::books::minute(executor.clock).to_string();
+        executor.ledger.withdraw(withdrawal, &now).unwrap();
+        assert_eq!(round.owed(executor.ledger.history()).len(), waiting);
+    }
+}

@@ -101,10 +101,15 @@ impl StoredRound {
         Budget { rho: rho.parse().unwrap_or_default(), delta: delta.parse().unwrap_or_default() }
     }
 
-    /// The members who have paid and have no folder yet. None if the ledger lacks any charge, as a restored one may.
+    /// The members who have paid and have no folder yet. None if the ledger lacks any charge, as a restored one may,
+    /// or if officers have withdrawn every folder that was written.
     pub fn owed(&self, history: &History) -> Vec<&PaidMember> {
         let is_paid = self.members.iter().all(|member| self.charge_of(member, history).is_some());
-        self.members.iter().filter(|member| is_paid && history.is_open(&member.charge)).collect()
+        let (owed, served): (Vec<_>, Vec<_>) =
+            self.members.iter().partition(|member| history.is_open(&member.charge));
+        let stands =
+            served.is_empty() || served.iter().any(|member| history.is_published(&member.charge));
+        if is_paid && stands { owed } else { Vec::new() }
     }
 
     pub(super) fn charge_of<'ledger>(
