@@ -72,6 +72,7 @@ pub use crate::governance::register::{RegisterReader, keep_witnessed, write_proo
 pub use crate::governance::rules::PolicyDifference;
 pub use access::Use;
 pub use allocation::{MonthPrices, absence, priced};
+pub(crate) use allocation_basis::public_customers;
 pub use answers::Answers;
 pub use calendar::{DueProducts, due_products};
 pub use clock::check_not_behind;

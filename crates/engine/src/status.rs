@@ -153,7 +153,7 @@ impl Status {
 
 fn budget(run: &Run<'_>, history: &History, period: Period) -> Result<PeriodBudget> {
     let (policy, month) = (run.policy, period.to_string());
-    let price = usual_price(policy)?;
+    let price = usual_price(policy, crate::run::public_customers(run, history, period)?)?;
     let accountant = history.accountant(&month, policy.caps, None);
     let left = run.left((period, None), &Partner::operator())?.least(accountant.left());
     let caps = accountant.caps();
@@ -170,11 +170,17 @@ fn budget(run: &Run<'_>, history: &History, period: Period) -> Result<PeriodBudg
 }
 
 /// What a count pays if it states no accuracy. Where that follows the size of its groups, it is about a 32nd of the full
-/// price at a million customers (`bench/questions.py`).
-fn usual_price(policy: &Policy) -> Result<privacy::Budget> {
+/// price from a million customers on (`bench/questions.py`). Half as many need half the noise, at four times the price.
+fn usual_price(policy: &Policy, customers: Option<f64>) -> Result<privacy::Budget> {
     let own = &policy.questions;
     let full = own.price(own.within, CellLimit::ONE, policy.reserve)?;
-    let parts = if own.within.is_none() && own.within_percent.is_some() { 32 } else { 1 };
+    let millions = customers
+        .filter(|_| own.within.is_none() && own.within_percent.is_some())
+        .unwrap_or_default()
+        / 1e6;
+    let parts = (1..=32_u8)
+        .rfind(|parts| f64::from(*parts) <= 32.0 * millions * millions)
+        .map_or(1, u64::from);
     Ok(privacy::Budget {
         rho: privacy::Rho::from_nano(full.rho.nano().div_ceil(parts)).unwrap_or(full.rho),
         delta: privacy::Delta::from_atto(full.delta.atto().div_ceil(parts)).unwrap_or(full.delta),

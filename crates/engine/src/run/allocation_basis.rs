@@ -137,6 +137,18 @@ fn replaces(later: &Manifest, basis: &Manifest) -> bool {
     later.edition != basis.edition || days >= DAYS_LEAST && days > 2 * days_before
 }
 
+/// How many customers the newest release of residents up to a month has, or else the policy states.
+pub(crate) fn public_customers(
+    run: &super::Run<'_>,
+    history: &History,
+    period: Period,
+) -> Result<Option<f64>> {
+    let residents = Earlier::of(run.instance, history, RESIDENTS);
+    let released =
+        residents.up_to(period).map(|release| size(run.instance, release)).transpose()?.flatten();
+    Ok(released.map(|size| size.people).or(run.policy.people.map(f64::from)))
+}
+
 /// The operator's size by a release of residents.
 pub(super) fn size(instance: &Instance, residents: &ledger::Publication) -> Result<Option<Size>> {
     let path = instance.releases_dir().join(&residents.release);

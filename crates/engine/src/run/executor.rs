@@ -521,9 +521,9 @@ impl Purse<'_> {
             Accountant::new(caps, before)
                 .charge(spending.most(self.strata).saturating_sub(before).greatest(least))
         };
-        charge(reserve, None).map_err(|cause| reserve_spent(&cause))?;
+        charge(reserve, None).map_err(|cause| reserve_spent(self.period, &cause))?;
         let Some(allowance) = allowance else { return Ok(()) };
-        charge(allowance, Some(partner)).map_err(|cause| share_spent(partner, &cause))
+        charge(allowance, Some(partner)).map_err(|cause| share_spent(partner, self.period, &cause))
     }
 
     /// What is left of the reserve to a partner.
@@ -596,24 +596,24 @@ fn budget_spent(cause: &Overspent) -> Error {
         .remedy("nothing was charged; see `quorate ledger budget`, or wait for the next month")
 }
 
-fn share_spent(partner: &str, cause: &Overspent) -> Error {
+fn share_spent(partner: &str, month: &str, cause: &Overspent) -> Error {
     let Overspent { currency, cap, spent, cost, left } = cause;
     let what = format!(
         "the budget share of {partner} does not allow it: {currency} {cost} requested, {spent} of {cap} spent, \
          {left} left"
     );
     Error::budget(Code::L07, what)
-        .allowed(format!("{currency} up to {left} in this month"))
+        .allowed(format!("{currency} up to {left} for questions about {month}"))
         .remedy("ask for fewer tables or sums; repeated questions are free; nothing was charged")
 }
 
-fn reserve_spent(cause: &Overspent) -> Error {
+fn reserve_spent(month: &str, cause: &Overspent) -> Error {
     let Overspent { currency, cap, spent, cost, left } = cause;
     let what = format!(
         "the budget for questions does not allow it: {currency} {cost} requested, {spent} of {cap} spent, {left} \
          left"
     );
-    Error::budget(Code::L06, what).allowed(format!("{currency} up to {left} in this month")).remedy(
+    Error::budget(Code::L06, what).allowed(format!("{currency} up to {left} for questions about {month}")).remedy(
         "ask for fewer tables or sums, or for lower accuracy; repeated questions are free; nothing was charged",
     )
 }

@@ -40,6 +40,8 @@ pub struct QuestionPolicy {
     pub within_at_least: Within,
     /// If set, a question that requests no accuracy pays only the part of `rho` that puts its expected groups within so many percent.
     pub within_percent: Option<NonZeroU8>,
+    /// Whether a question that requests no accuracy is refused if its total may hide women or men.
+    pub keep_genders: bool,
 }
 
 impl Default for QuestionPolicy {
@@ -61,6 +63,7 @@ impl Default for QuestionPolicy {
             minutes: NonZeroU32::new(10).unwrap_or(NonZeroU32::MIN),
             within: None,
             within_percent: None,
+            keep_genders: false,
             within_at_least: Within::SURE,
         }
     }

@@ -22,10 +22,8 @@ impl QuerySession<'_> {
     pub(super) fn check_worth_paying(&self, decision: &Decision) -> Result<()> {
         let questions: Vec<&Planned> = decision.paid_questions().collect();
         for aggregate in questions.chunk_by(|one, other| one.slot == other.slot) {
-            let first = aggregate[0];
-            let is_default =
-                first.priced.within.is_none() && self.run.policy.questions.within_percent.is_some();
-            if aggregate.iter().all(|planned| planned.is_hopeless) && self.due(first)?.is_some() {
+            let is_hopeless = aggregate.iter().all(|planned| planned.is_hopeless);
+            if is_hopeless && let Some(first) = self.first_due(aggregate.iter().copied())? {
                 let coarser = self.coarser(first)?.map_or_else(
                     || "about larger groups or more days".to_owned(),
                     |sql| format!("this coarser question: {sql}"),
@@ -41,13 +39,30 @@ impl QuerySession<'_> {
                 ))
                 .remedy(format!("nothing was charged; {ASK_ANYWAY}, or ask {coarser}")));
             }
-            if is_default && may_hide_a_gender(first) && self.due(first)?.is_some() {
+            let hiding = aggregate
+                .iter()
+                .copied()
+                .filter(|planned| planned.priced.within.is_none() && may_hide_a_gender(planned));
+            if self.run.policy.questions.keep_genders && self.first_due(hiding)?.is_some() {
                 return Err(Error::policy(Code::Q12, HIDES_A_GENDER)
                     .allowed("totals over gender_plus, or over gender IN ('F', 'M')")
                     .remedy(format!("{GENDER_PLUS}; or {ASK_ANYWAY}; nothing was charged")));
             }
         }
         Ok(())
+    }
+
+    /// The first of some questions that no stored answer has, such as a month that was loaded since.
+    fn first_due<'plan>(
+        &self,
+        questions: impl Iterator<Item = &'plan Planned>,
+    ) -> Result<Option<&'plan Planned>> {
+        for planned in questions {
+            if self.due(planned)?.is_some() {
+                return Ok(Some(planned));
+            }
+        }
+        Ok(None)
     }
 }
 

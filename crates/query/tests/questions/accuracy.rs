@@ -138,7 +138,8 @@ fn exactly_what_a_dry_run_expects_to_be_empty_is_refused_and_the_offer_is_not() 
 
 #[test]
 fn a_total_by_gender_names_the_grouping_that_keeps_women_and_men_before_any_charge() {
-    let operator = with_percent(Operator::fresh(), Some(9_000));
+    let mut operator = with_percent(Operator::fresh(), Some(9_000));
+    operator.policy.questions.keep_genders = true;
     let sql = "SELECT gender, COUNT(*) FROM subscriber GROUP BY ROLLUP (gender) ORDER BY 1";
     let refusal =
         operator.in_session(|session| session.answer(&session.decide(sql).unwrap()).err().unwrap());
@@ -151,6 +152,10 @@ fn a_total_by_gender_names_the_grouping_that_keeps_women_and_men_before_any_char
     }
     let both = "SELECT COUNT(*) FILTER (WHERE gender = 'F'), COUNT(*) FROM subscriber WHERE gender_plus = 'F+'";
     assert_eq!(operator.decide(both).unwrap_err().code(), "Q12");
+
+    // Programs keep their statement under a policy that was written without the key.
+    operator.policy.questions.keep_genders = false;
+    assert!(ask(&operator, sql).1.len() >= 2);
 }
 
 #[test]
@@ -161,7 +166,14 @@ fn the_status_counts_questions_at_their_usual_price() {
         (budget.questions_left, budget.within)
     };
     assert_eq!(left(Operator::fresh()), (9, 62));
-    assert_eq!(left(with_percent(Operator::fresh(), None)), (288, 351));
+    for (people, expected) in [
+        (None, (9, 62)),
+        (Some(30_000), (9, 62)),
+        (Some(500_000), (72, 175)),
+        (Some(1_000_000), (288, 351)),
+    ] {
+        assert_eq!(left(with_percent(Operator::fresh(), people)), expected, "{people:?}");
+    }
 }
 
 #[test]

@@ -38,7 +38,7 @@ Each `FILTER` has its own price; `AVG(CASE WHEN … THEN 1 ELSE 0 END)` has two.
 fewer than 50 people; so is the share of `AVG(CASE …)`. The levels of a `ROLLUP` are guarded in the same way, and no part exceeds its total.
 Take a total of 10,000 with 5,100 for `gender = 'F'` and 4,880 for `gender = 'M'`. That would leave 20 people of the gender X, so the smaller part is hidden.
 `gender <> 'F'` in place of the last filter leaves nobody out, and is shown. [Separate `SELECT`s](promise.md#not-promised) are not compared.
-For women, men and their total, write `ROLLUP (gender_plus)`: as in releases, it spreads X over `F+` and `M+`. At the default price, `ROLLUP (gender)` is refused with this advice.
+For women, men and their total, write `ROLLUP (gender_plus)`: as in releases, it spreads X over `F+` and `M+`. The dry run of `ROLLUP (gender)` gives this advice; with [`keep_genders`](policy.md), the question is refused with it unless it states an accuracy.
 
 **Cohorts.** A cohort is the people who have, or lack, some row in the same month, such as `subscriber_id IN (SELECT subscriber_id FROM visit WHERE site = 'bbc.co.uk')`.
 `IN`, `EXISTS`, `JOIN` or `LEFT JOIN` on `subscriber_id` select or group them. Up to 8 cohorts combine by `AND`, at no extra price.
@@ -103,7 +103,7 @@ The full price applies after a new customer file, and to sums, quantiles, groupi
 **Areas.** Each postcode area has the whole budget. A condition on the home in `subscriber` charges only the areas that it touches;
 any other question, also one about where people were seen, needs budget in every area.
 A count of the residents of LS1 thus leaves the budget of Manchester's residents whole, but a count of the people seen in LS1 does not.
-This holds through nightly customer files: whoever moves to another area after the month's first such question is left out of these questions.
+This holds through nightly customer files: whoever joins, gets a further number or moves to another area after the month's first such question is left out of these questions.
 
 **Large groups.** Without a stated accuracy, groups that are large in a published release of the same sites or places get up to three times the noise
 of small ones, so that more small ones are published.
