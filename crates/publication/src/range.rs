@@ -2,11 +2,12 @@
 //!
 //! The allowances are empirical, and no 95 % intervals: docs/place-accuracy.md and docs/audience-accuracy.md have their measurement.
 
+mod crowds;
 mod method_2;
 mod of_stays;
 
 use crate::dimension::bands::{DISTANCES, PASSER, STAYERS};
-use crate::dimension::{ALL, Dimension};
+use crate::dimension::{ALL, Dimension, dayparts};
 use crate::estimate::{Estimate, Ratio};
 use crate::inference::Inference;
 use crate::view::{Measure, View};
@@ -16,6 +17,9 @@ pub const RANGE_ENDS: [&str; 2] = ["_range_lo", "_range_hi"];
 
 /// The share of unseen trips that is assumed until it is measured: that of call records.
 const UNSEEN_UNKNOWN: f64 = 0.6;
+
+/// The version of the inference from which all allowances of this file hold.
+const CURRENT_METHOD: u32 = 4;
 
 /// The share by which a small place may be off because its masts serve its neighbours too.
 const MISPLACED: f64 = 0.25;
@@ -58,7 +62,7 @@ pub struct Allowance {
     /// cut through them.
     small_places: &'static [Dimension],
     /// Ranges are computed when figures are read, so stored ones keep the allowances that they were published with.
-    is_of_method_2: bool,
+    method: u32,
     pub(crate) has_night_homes: bool,
 }
 
@@ -98,7 +102,7 @@ impl Allowance {
             scope: Scope::Unknown,
             is_of_few_days: false,
             small_places: &[],
-            is_of_method_2: false,
+            method: CURRENT_METHOD,
             has_night_homes: false,
         }
     }
@@ -137,7 +141,7 @@ impl Allowance {
         let misplaced = if is_by_mast { MISPLACED } else { 0.0 };
         let share = |[least, more]: Share| least + more * self.unseen;
         let width = |noise: f64, share: f64| noise.hypot(value * share);
-        let (below, above) = if self.is_of_method_2 {
+        let (below, above) = if self.method == 2 {
             method_2::shares(self.view, measure, bin)
         } else {
             self.shares(measure, bin)
@@ -171,8 +175,19 @@ impl Allowance {
             .any(|(place, home)| bin(place).is_some() && bin(place) == bin(home));
         let is_timed = has_any(&[D::Daypart, D::Hour]);
         let is_base = !has_any(&[D::PresentIn, D::PresentLad]);
+        let is_current = self.method >= CURRENT_METHOD;
+        let hour = bin(D::Hour)
+            .map_or_else(|| dayparts::middle(bin(D::Daypart)?), |hour| hour.parse().ok());
         let (below, above) = match (self.view, measure) {
             (View::Visit, _) => Default::default(),
+            (View::Trip, Some(_)) if is_current && hour.is_some_and(|hour| hour < 6) => NIGHT_TRIPS,
+            (_, Some(Measure::Rows))
+                if is_current
+                    && self.scope == Scope::NonResidents
+                    && !has_any(&[D::Dwell, D::Day]) =>
+            {
+                DIFFERENT_VISITORS
+            }
             (_, None) if has_any(&[D::TripsADay, D::DaysAway]) => {
                 if self.is_of_few_days {
                     HABITS_OF_FEW_DAYS
@@ -181,6 +196,7 @@ impl Allowance {
                 }
             }
             (View::Trip, Some(_)) if is_timed && has_any(&[D::Purpose, D::Origin]) => TIMED_TRIPS,
+            (View::Trip, Some(_)) if is_current && is_timed => TRIPS_OF_A_DAYPART,
             (View::Trip | View::ZonePresence | View::Stay, None)
                 if is_timed && self.scope != Scope::Unknown =>
             {
@@ -211,6 +227,7 @@ impl Allowance {
             (View::Present, Some(_))
             | (View::Stay | View::ZonePresence, Some(Measure::Minutes)) => PRESENT,
             (View::Stay | View::ZonePresence, Some(_)) if bin(D::Dwell).is_some() => LENGTHS,
+            (View::Stay, Some(_)) if is_current => STAYS_WITH_NEAR,
             (View::Stay | View::ZonePresence, Some(_)) => STAYS,
             (View::Trip, Some(_)) if bin(D::DistanceBand).is_some() || is_between_places(bin) => {
                 TRIPS
@@ -231,6 +248,8 @@ const PRESENT: (Share, Share) = ([0.07, 0.08], [0.07, 0.08]);
 const PRESENT_ON_A_DATE: (Share, Share) = ([0.07, 0.12], [0.07, 0.25]);
 const AT_HOME_ON_A_DATE: (Share, Share) = ([0.07, 0.4], PRESENT.1);
 const STAYS: (Share, Share) = ([0.08, 0.2], [0.08, 0.2]);
+/// A trip under 2 km that masts cannot show hides the stay at its end too.
+const STAYS_WITH_NEAR: (Share, Share) = (STAYS.0, [0.2, 0.3]);
 /// Stays of one length.
 const LENGTHS: (Share, Share) = ([0.2, 0.2], [0.3, 0.2]);
 const TRIPS: (Share, Share) = ([0.1, 0.4], [0.1, 0.2]);
@@ -238,6 +257,10 @@ const TRIPS: (Share, Share) = ([0.1, 0.4], [0.1, 0.2]);
 const TRIPS_WITH_SHORT: (Share, Share) = ([0.1, 0.3], [0.25, 0.4]);
 /// Trips of one purpose or pair in a part of the day. Departures are drawn within silences, which fills the quiet hours.
 const TIMED_TRIPS: (Share, Share) = ([0.2, 0.8], TRIPS_WITH_SHORT.1);
+/// The weights suit outings of the usual length, and those of one part of the day may be longer or briefer.
+const TRIPS_OF_A_DAYPART: (Share, Share) = ([0.2, 0.3], [0.35, 0.4]);
+/// Few phones are used before 06:00, so each trip that is seen stands for many.
+const NIGHT_TRIPS: (Share, Share) = (TIMED_TRIPS.0, [0.6, 0.6]);
 /// The same of the people who were seen to leave or to arrive.
 const SEEN_AT_TIMES: (Share, Share) = ([0.3, 1.2], [0.3, 4.0]);
 /// People by their homes, workplaces and journeys.
@@ -250,8 +273,10 @@ const VISITORS_OF_DISTRICTS: (Share, Share) = ([0.12, 0.0], [0.1, 2.6]);
 const NON_RESIDENTS: (Share, Share) = ([0.12, 0.0], [0.15, 3.2]);
 /// The same by length, frequency, time or purpose: silences also move people from one band to another.
 const SEEN_IN_BANDS: (Share, Share) = ([0.12, 0.4], NON_RESIDENTS.1);
-/// Footfall, different visitors and commuters, with those who left no trace.
+/// Footfall and commuters, with those who left no trace.
 const HEADCOUNTS: (Share, Share) = ([0.12, 0.25], [0.15, 0.4]);
+/// No record says whether a missed visit was that of a further person.
+const DIFFERENT_VISITORS: (Share, Share) = ([0.2, 0.3], [0.35, 0.7]);
 /// People by how much they travel. Whoever is missing from one band is in another, so no band is a lower bound.
 const HABITS: (Share, Share) = ([0.2, 0.8], [0.25, 1.4]);
 const HABITS_OF_FEW_DAYS: (Share, Share) = ([0.5, 1.3], [0.5, 3.0]);

@@ -117,7 +117,10 @@ impl Sheet {
             Some(label.as_str()).filter(|it| *it != ALL)
         };
         let known = self.allowance.zip(measure.map_or(row.people, sum));
-        known.map_or([None; 2], |(allowance, figure)| allowance.range(figure, measure, &bin))
+        known.map_or([None; 2], |(allowance, figure)| {
+            let [low, high] = allowance.range(figure, measure, &bin);
+            [low, high.map(|high| high + allowance.silent_crowd(self, row).unwrap_or_default())]
+        })
     }
 
     fn ranged(&self) -> impl Iterator<Item = Option<Measure>> {

@@ -7,9 +7,10 @@ use crate::manifest::Manifest;
 impl Allowance {
     /// That of the stays of a release or an answer, if it infers any.
     pub(crate) fn of_stays(manifest: &Manifest) -> Option<Self> {
-        let usual = Self::of(manifest.inference.as_ref()?);
-        if manifest.method.get() == 2 {
-            return Some(Self { is_of_method_2: true, ..usual });
+        let usual =
+            Self { method: manifest.method.get(), ..Self::of(manifest.inference.as_ref()?) };
+        if usual.method == 2 {
+            return Some(usual);
         }
         let scope = match &manifest.question {
             Some(_) => Scope::Unknown,
