@@ -115,7 +115,7 @@ def psql(*words, database="quorate", **more):
 def _():
     told = psql("-c", "\\l", "-c", "\\dn", "-c", "\\dt released.*", "-c", f"\\d+ {T}", "-c", "\\df", "-c", "\\du",
                 "-c", "\\d", "-c", "\\dv", "-c", "\\di", "-c", "\\ds", "-c", "\\dp released.*", "-c", "\\dT", "-c", "\\conninfo")
-    assert "distinct people, with noise" in told and "protected" in told, told
+    assert "distinct customers, with noise" in told and "protected" in told, told
     return run(["psql", "--version"]).strip()
 
 

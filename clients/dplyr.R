@@ -10,7 +10,8 @@ busiest <- tbl(released, "presence") %>%
   group_by(hour) %>%
   summarise(people = sum(people, na.rm = TRUE), mean = mean(people, na.rm = TRUE)) %>%
   collect()
-stopifnot(nrow(busiest) == 24, busiest$people > 0)
+# The quietest hours of the night may be hidden.
+stopifnot(7:22 %in% busiest$hour, !anyDuplicated(busiest$hour), busiest$people > 0)
 share <- dbGetQuery(released, "select sum(people_lo) / sum(people) as share from presence")$share
 stopifnot(share > 0, share < 1)
 asked <- open("protected", "-c quorate.purpose=transport")

@@ -27,5 +27,6 @@ class Presence(models.Model):
 
 
 hours = Presence.objects.exclude(people=None).values("hour").annotate(mean=models.Avg("people")).order_by("hour")
-assert len(hours) == 24 and hours[0]["mean"] > 50, hours
+# The quietest hours of the night may be hidden.
+assert {row["hour"] for row in hours} >= set(range(7, 23)) and hours[0]["mean"] > 50, hours
 print(django.__version__)
