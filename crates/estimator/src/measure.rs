@@ -265,6 +265,7 @@ measures! {
             read("visitors", PEOPLE_COLUMN).by(SEGMENTS),
             read("zone_visitors", PEOPLE_COLUMN).by(SEGMENTS),
             read("catchment", PEOPLE_COLUMN).by(&[D::District]),
+            Reading { refuses: &[D::PresentIn], ..read("catchment", PEOPLE_COLUMN).by(&[D::Lad]) },
         ],
         parts: GROUPS_IN_A_PLACE,
         index_bases: &[&PEOPLE, &RESIDENTS],

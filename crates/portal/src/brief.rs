@@ -23,7 +23,7 @@ use error::Result;
 use publication::{MISSING, Manifest};
 use serde_json::{Value, json};
 
-pub use self::axis::{Axis, dates_of, week_from, whole_weeks};
+pub use self::axis::{Axis, dates_of, other_period, week_from, whole_weeks};
 pub use self::coming::Coming;
 use self::document::Document;
 pub use self::panel::{Form, Label, Panel, Series, is_end};

@@ -119,7 +119,7 @@ impl<'published> Estimator<'published> {
         Ok(None)
     }
 
-    /// Gives the shares of districts' visitors by home the figures of their catchments, and leaves any others as they are.
+    /// Gives the shares of places' visitors by home the figures of their catchments, and leaves any others as they are.
     pub(super) fn take_shares_of_catchments(
         &self,
         request: &Request,
@@ -127,17 +127,20 @@ impl<'published> Estimator<'published> {
         shares: &mut [Estimate],
     ) -> Result<()> {
         let position_of = |key: Dimension| layout.keys().iter().position(|other| *other == key);
-        let is_by_home = *request.measure == VISITORS
-            && layout.keys().len() == 2
-            && request.by.last() == Some(&Dimension::District);
-        let Some(place_position) = position_of(Dimension::PresentIn).filter(|_| is_by_home) else {
+        let place_key = match request.by.last() {
+            Some(Dimension::District) => Dimension::PresentIn,
+            Some(Dimension::Lad) => Dimension::PresentLad,
+            _ => return Ok(()),
+        };
+        let is_by_home = *request.measure == VISITORS && layout.keys().len() == 2;
+        let Some(place_position) = position_of(place_key).filter(|_| is_by_home) else {
             return Ok(());
         };
         let mut parts = BTreeMap::<String, Vec<Estimate>>::new();
         for mut part in self.read(layout, &request.filters, Unit::People)? {
             parts.entry(part.labels.remove(place_position)).or_default().push(part);
         }
-        let homes = Homes::read(self, layout, &request.without(|key| key == Dimension::District))?;
+        let homes = Homes::read(self, layout, &request.without(Dimension::is_home))?;
         let mut found = BTreeMap::new();
         for (place, parts) in parts {
             for mut share in homes.shares(&place, parts).into_iter().flat_map(|shares| shares.homes)

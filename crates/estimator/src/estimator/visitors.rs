@@ -47,6 +47,7 @@ impl Division {
         let divides = match key {
             Dimension::Segment | Dimension::ZoneSegment => true,
             Dimension::District => place_key == Dimension::PresentIn,
+            Dimension::Lad => place_key == Dimension::PresentLad,
             Dimension::VisitFrequency => layout.release.properties().counts_non_residents(),
             _ => false,
         };
@@ -109,9 +110,7 @@ impl<'published> Estimator<'published> {
             .flat_map(|totals| &totals.estimates)
             .map(|total| (total.labels[0].as_str(), total))
             .collect();
-        let homes = (key == Dimension::District)
-            .then(|| Homes::read(self, layout, &of_places))
-            .transpose()?;
+        let homes = key.is_home().then(|| Homes::read(self, layout, &of_places)).transpose()?;
 
         let mut rows_of: BTreeMap<String, Vec<usize>> = BTreeMap::new();
         for (row, cell) in cells.iter().enumerate() {

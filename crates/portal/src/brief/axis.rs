@@ -178,19 +178,24 @@ fn on_days(
         (!days.is_empty()).then_some(When::Days(days))
     };
     let mut slice = request.clone().during(wanted(&request.when)?);
-    let other = match (&request.against, &request.when) {
-        (Some(Against::When(when)), _) => Some(when.clone()),
-        (Some(Against::Before), When::Month(month)) => month.before().ok().map(When::Month),
-        (Some(Against::Before), When::Days(days)) => {
-            let weeks = i64::try_from(days.len().div_ceil(7)).ok()?.weeks();
-            Some(When::Days(days.iter().map(|day| day.saturating_sub(weeks)).collect()))
-        }
-        _ => None,
-    };
+    let other = request.against.as_ref().and_then(|against| other_period(&request.when, against));
     if let Some(other) = other {
         slice.against = wanted(&other).map(Against::When);
     }
     Some(Slice { code, request: slice })
+}
+
+/// The period that another is compared with. Days go back by whole weeks, so that each meets the same day of the week.
+pub fn other_period(when: &When, against: &Against) -> Option<When> {
+    match (against, when) {
+        (Against::When(other), _) => Some(other.clone()),
+        (Against::Before, When::Month(month)) => month.before().ok().map(When::Month),
+        (Against::Before, When::Days(days)) => {
+            let weeks = i64::try_from(days.len().div_ceil(7)).ok()?.weeks();
+            Some(When::Days(days.iter().map(|day| day.saturating_sub(weeks)).collect()))
+        }
+        _ => None,
+    }
 }
 
 /// The dates of a month or of some days.

@@ -78,7 +78,8 @@ impl<'page> View<'page> {
                 panel.rows.push(chain.unwrap_or_else(|| Label::plain("", publication::ALL)));
                 panel.rows.len() - 1
             });
-            let parts = line.series.part.iter().map(|part| part.code.as_str());
+            let parts =
+                line.series.part.iter().flat_map(Label::links).map(|part| part.code.as_str());
             let series = Heading {
                 subject: (!pivot.has_subjects_in_rows).then_some(line.series.subject),
                 codes: parts.chain(pivot.column_axis.map(|axis| codes[axis].as_str())).collect(),
@@ -90,7 +91,14 @@ impl<'page> View<'page> {
                     line.series.clone()
                 };
                 series.part = Label::chain(
-                    line.series.part.clone().into_iter().chain(pivot.column_axis.iter().map(label)),
+                    line.series
+                        .part
+                        .iter()
+                        .flat_map(Label::links)
+                        .cloned()
+                        .chain(pivot.column_axis.iter().map(label))
+                        .collect::<Vec<_>>()
+                        .into_iter(),
                 );
                 series.at =
                     [fixed_labels(shelf, entry.releases[0], line), line.series.at.clone()].concat();

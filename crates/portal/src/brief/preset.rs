@@ -102,9 +102,7 @@ impl Shelf<'_> {
             .into_iter()
             .fold(line.request, |request, key| request.only(key, codes.iter().copied()));
         let mut view = View::of(self, [line])?;
-        view.entries.sort_by_cached_key(|entry| {
-            codes.iter().position(|code| entry.estimate.labels[0] == *code)
-        });
+        view.keep_in_order(codes.iter().copied());
         Ok(view.panel(self, blank))
     }
 }

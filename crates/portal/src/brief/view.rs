@@ -218,6 +218,14 @@ impl<'page> View<'page> {
         }
     }
 
+    /// Keeps the entries with these labels on the first axis, in their order.
+    pub fn keep_in_order<'code>(&mut self, codes: impl IntoIterator<Item = &'code str>) {
+        let ranks: HashMap<&str, usize> = codes.into_iter().zip(0..).collect();
+        let rank = |entry: &Entry<'_>| ranks.get(entry.estimate.labels[0].as_str()).copied();
+        self.entries.retain(|entry| rank(entry).is_some());
+        self.entries.sort_by_key(rank);
+    }
+
     pub fn published(&self) -> impl Iterator<Item = &Entry<'page>> + Clone {
         self.entries.iter().filter(|entry| entry.estimate.value().is_some())
     }

@@ -14,6 +14,7 @@ mod table;
 mod tables;
 mod wish;
 
+use access::Act;
 use axum::Extension;
 use axum::http::Method;
 use axum::response::{IntoResponse, Redirect, Response};
@@ -35,6 +36,8 @@ use crate::visit::{Visit, Visiting, address};
 /// The names of the coarser views beside an answer.
 const NEAREST: [&str; 2] = ["nearest", "nearest_whole"];
 
+const EACH_PLACE: brief::Axis = brief::Axis::Key(publication::dimension::Dimension::PresentIn);
+
 /// A page before its question is priced.
 struct Draft {
     brief: Brief,
@@ -44,7 +47,12 @@ struct Draft {
 pub async fn show(Extension(visit): Visiting, method: Method) -> Answer<Response> {
     let Draft { mut brief, question } =
         source::reading(&visit, |visit, source| draft(&Shelf::new(visit, source)?)).await?;
-    let Some((wish, statement)) = question else {
+    // A file has no prices, and only an analyst's can have an answer. Pricing takes longer than all else.
+    let is_priced = match visit.field("csv") {
+        "" => !brief::wants_document(&visit) || visit.login()?.user.role.may(Act::Questions),
+        panel => panel == "question",
+    };
+    let Some((wish, statement)) = question.filter(|_| is_priced) else {
         return brief::answer(&visit, |_| Ok(Some(brief))).await;
     };
     if method == Method::POST {
@@ -54,6 +62,7 @@ pub async fn show(Extension(visit): Visiting, method: Method) -> Answer<Response
     let Outcome { offer, counts } = statement.look_up(&visit).await?;
     brief::answer(&visit, move |shelf| {
         let Some(question) = Question::of(shelf, &wish) else { return Ok(Some(brief)) };
+        let dropped = question.dropped(&wish);
         let mut panel = table::panel(
             shelf,
             &question.answered(shelf, counts.as_ref())?,
@@ -76,9 +85,7 @@ pub async fn show(Extension(visit): Visiting, method: Method) -> Answer<Response
         brief.values["is_answered"] = counts.is_some().into();
         if counts.is_some() && !panel.rows.is_empty() {
             brief.panels.insert(0, panel);
-            let comparison = (wish.against.is_some() || wish.rival.is_some())
-                .then_some([fit::Dropped { section: "explore", code: "this_comparison" }]);
-            brief.values["fitted"] = json!({ "dropped": comparison });
+            brief.values["fitted"] = json!({ "dropped": dropped });
         }
         Ok(Some(brief))
     })
@@ -90,6 +97,32 @@ fn choices(visit: &Visit) -> impl Iterator<Item = (&str, &str)> {
     visit.fields().filter(|(name, value)| !value.is_empty() && !["token", "within"].contains(name))
 }
 
+/// The first view lists all places. Nobody chose that breakdown, so it goes once it no longer fits.
+fn list_places_at_first(tables: &Tables<'_, '_>, wish: &mut Wish) -> Result<()> {
+    let visit = tables.shelf.visit;
+    if choices(visit).next().is_none() && tables.answers(&wish.by(EACH_PLACE))? {
+        wish.axes.push(EACH_PLACE);
+    } else if visit.field("of_all") == "yes"
+        && wish.axes == [EACH_PLACE]
+        && (!wish.subjects.is_empty() || !tables.answers(wish)?)
+    {
+        wish.axes.clear();
+    }
+    Ok(())
+}
+
+/// A question has what the view assumed too, such as its kind of day.
+fn add_assumptions(wish: &mut Wish, view: &brief::View<'_>) {
+    for (key, first) in view.lines.iter().take(1).flat_map(|line| line.at.clone()) {
+        let is_other = |condition: &wish::Condition| {
+            !first.starts_with(&condition.first) && condition.key != key
+        };
+        if wish.conditions.iter().all(is_other) {
+            wish.conditions.push(wish::Condition { key, first, last: String::new() });
+        }
+    }
+}
+
 fn draft(shelf: &Shelf<'_>) -> Result<Draft> {
     let (visit, names) = (shelf.visit, Names::new(shelf)?);
     let tables = Tables::new(shelf, &names);
@@ -97,17 +130,20 @@ fn draft(shelf: &Shelf<'_>) -> Result<Draft> {
     // The form says which measure it showed. One that was just chosen stays, and loses what does not fit it.
     let is_measure_new = !["", visit.field("measure")].contains(&visit.field("shown"));
     let has_no_subject = wish.subjects.is_empty() && !visit.field("of").trim().is_empty();
-    let each_place = brief::Axis::Key(publication::dimension::Dimension::PresentIn);
-    if choices(visit).next().is_none() {
-        let by_place = wish.by(each_place);
-        wish = if tables.answers(&by_place)? { by_place } else { wish };
-    } else if visit.field("of_all") == "yes" && wish.axes == [each_place] {
-        // The first view lists all places. Nobody chose that breakdown, so it goes once it no longer fits.
-        if !wish.subjects.is_empty() || !tables.answers(&wish)? {
-            wish.axes.clear();
-        }
-    }
-    let mut fitted = if has_no_subject { None } else { fit::fit(&tables, &wish, !is_measure_new)? };
+    list_places_at_first(&tables, &mut wish)?;
+    let may_ask = shelf.source.is_recorded
+        && !has_no_subject
+        && visit.agreement().is_some_and(|agreement| agreement.questions && !agreement.authority);
+    // No sum of days gives different people. Whoever chose them keeps that measure, and is offered the question.
+    let is_question = may_ask
+        && question::COUNTED.contains(&wish.measure)
+        && matches!(wish.when, When::Days(ref days) if days.len() > 1)
+        && !tables.answers(&wish)?
+        && Question::of(shelf, &wish).is_some();
+    let may_change_measure = !is_measure_new && !is_question;
+    let is_measure_new = is_measure_new && !is_question;
+    let mut fitted =
+        if has_no_subject { None } else { fit::fit(&tables, &wish, may_change_measure)? };
     if let Some(fitted) = &mut fitted {
         fitted
             .dropped
@@ -117,9 +153,6 @@ fn draft(shelf: &Shelf<'_>) -> Result<Draft> {
             wish.when = fitted.wish.when.clone();
         }
     }
-    let may_ask = shelf.source.is_recorded
-        && !has_no_subject
-        && visit.agreement().is_some_and(|agreement| agreement.questions && !agreement.authority);
     let typed: Value = ["of", "period", "against", "rival", "direction", "order", "show"]
         .map(|name| (name, visit.field(name)))
         .into_iter()
@@ -130,7 +163,7 @@ fn draft(shelf: &Shelf<'_>) -> Result<Draft> {
         "form": { "path": "/explore", "fields": choices(visit).collect::<Vec<_>>() },
         "subjects": wish.subjects.iter().map(|subject| &subject.label).collect::<Vec<_>>(),
         "list": names.lists.iter().find(|list| !list.is_territory && list.is_called(visit.field("of").trim())).map(|list| &list.name),
-        "is_of_all": wish.subjects.is_empty() && wish.axes == [each_place],
+        "is_of_all": wish.subjects.is_empty() && wish.axes == [EACH_PLACE],
         "unknown": found.unknown, "is_too_long": found.is_too_long,
         "suggested": saved.chain(names.zones.iter().map(|zone| &zone.name)).take(200).collect::<Vec<_>>(),
     });
@@ -156,31 +189,22 @@ fn draft(shelf: &Shelf<'_>) -> Result<Draft> {
             "is_shortened": subjects.is_shortened });
         is_lacking = unmet.is_some()
             || subjects.is_taken_apart
+            || fitted.is_split_by_date()
             || !subjects.unserved.is_empty()
             || nearest::hidden_share(&fitted.view) > 0.0;
-        // A question has what the view assumed too, such as its kind of day.
-        for (key, first) in fitted
-            .view
-            .lines
-            .iter()
-            .take(1)
-            .flat_map(|line| line.at.clone())
-            .filter(|_| !is_changed)
-        {
-            if wish
-                .conditions
-                .iter()
-                .all(|condition| !first.starts_with(&condition.first) && condition.key != key)
-            {
-                wish.conditions.push(wish::Condition { key, first, last: String::new() });
-            }
+        if !is_changed {
+            add_assumptions(&mut wish, &fitted.view);
         }
-    } else if let Some(zone) = names
-        .zones
-        .iter()
-        .find(|zone| wish.subjects.iter().any(|subject| subject.label.code == zone.name))
-    {
-        brief.values["awaited"] = json!(brief::Coming::of_zone(shelf, zone));
+    } else {
+        let is_chosen = |zone: &&reference::OwnZone| {
+            wish.subjects.iter().any(|subject| subject.label.code == zone.name)
+        };
+        brief.values["awaited"] = json!(
+            names.zones.iter().find(is_chosen).and_then(|zone| brief::Coming::of_zone(shelf, zone))
+        );
+        if let Some(larger) = nearest::of_larger_place(&tables, &wish)? {
+            brief.panels.push(table::panel(shelf, &larger, NEAREST[0], Display::default())?);
+        }
     }
     let statement = Question::of(shelf, &wish)
         .filter(|_| may_ask && is_lacking)

@@ -45,6 +45,7 @@ fn a_planner_gets_true_audiences_and_pays_only_by_the_button() {
     released_age_bands_add_up(served);
     assert!(every_table_has_the_numbers_of_the_route(served, "bea", "/site?domain=tesco.com") >= 5);
     a_crossing_is_priced_and_then_free(served);
+    the_explorer_has_an_audience_and_asks_for_its_dates(served);
     joint_reach_counts_each_person_once(served);
     wrong_choices_and_barred_searches_say_why(served);
     let part = served.signed_in("bea").send("GET /map.pmtiles", "Range: bytes=2-6\r\n", "");
@@ -113,6 +114,48 @@ fn a_crossing_is_priced_and_then_free(served: &Served) {
         10.0,
         1.5,
     );
+}
+
+fn the_explorer_has_an_audience_and_asks_for_its_dates(served: &Served) {
+    let mut ada = served.signed_in("ada");
+    let explored = |browser: &mut Browser<'_>, address: &str, panel: &str| {
+        let file = browser.get(&format!("{address}&csv={panel}")).body;
+        let rows = csv::Reader::from_reader(file.as_bytes()).into_deserialize().map(Result::unwrap);
+        rows.map(|row: BTreeMap<String, String>| (row["site"].clone(), row))
+            .collect::<BTreeMap<_, _>>()
+    };
+    let address = "/audience?youngest=25-34&oldest=35-44";
+    let page = ada.get(address).body;
+    let link =
+        page.split("explore?").nth(1).unwrap().split('"').next().unwrap().replace("&amp;", "&");
+    assert_eq!(
+        explored(&mut ada, &format!("/explore?{link}"), "view")["tesco.com"]["audience"],
+        rows(&mut ada, address)["tesco.com"]["people"]
+    );
+
+    // No release has dates. The form offers them, and the question has a span of ages and both sides of a comparison.
+    assert!(ada.get("/explore?measure=audience&of=tesco.com").body.contains("value=\"dates\""));
+    let form = [
+        ("measure", "audience"),
+        ("of", "tesco.com"),
+        ("period", "2026-10-05"),
+        ("age_band", "25-34"),
+        ("age_band_to", "35-44"),
+        ("against", "place"),
+        ("rival", "sainsburys.co.uk"),
+        ("within", "50"),
+    ];
+    let sent = ada.submit("/explore", &form);
+    assert_eq!(sent.status, 303, "{}", sent.body);
+    let answer = explored(&mut ada, sent.header("location"), "question");
+    for site in ["tesco.com", "sainsburys.co.uk"] {
+        assert_near(
+            &answer[site],
+            "audience",
+            count(|who| (25..45).contains(&age(who)) && uses(who, site)),
+            NOISE,
+        );
+    }
 }
 
 fn joint_reach_counts_each_person_once(served: &Served) {

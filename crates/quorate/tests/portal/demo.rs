@@ -131,9 +131,12 @@ fn every_role_can_follow_its_links(served: &Served) {
         crate::links::the_explorer_answers_what_it_offers(
             &mut entered(served, "buyer"),
             subjects,
-            25,
+            testkit::cases(8, 25),
         );
     }
+    // So few SIMs fill no district, and the town stands in.
+    let page = entered(served, "buyer").get("/explore?of=SG1").body;
+    assert!(page.contains("id=\"nearest\"") && page.contains("Stevenage"), "{page}");
 }
 
 fn each_role_enters(served: &Served) {

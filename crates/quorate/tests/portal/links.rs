@@ -166,3 +166,41 @@ pub fn the_explorer_answers_what_it_offers(
         }
     }
 }
+
+/// The numbers of a table's file, each with its range.
+fn figures(browser: &mut Browser<'_>, address: &str) -> Vec<Vec<String>> {
+    let file = browser.get(address);
+    assert_eq!(file.status, 200, "{address}");
+    let mut reader = csv::Reader::from_reader(&file.bytes[..]);
+    let low = reader.headers().unwrap().iter().position(|name| name == "range_low").unwrap();
+    let figure = |row: csv::StringRecord| {
+        row.iter().skip(low - 1).take(3).map(str::to_owned).collect::<Vec<_>>()
+    };
+    reader
+        .records()
+        .map(Result::unwrap)
+        .map(figure)
+        .filter(|figure| !figure[0].is_empty())
+        .collect()
+}
+
+/// Opens each preset of a page in the explorer, which must have its first numbers with their ranges. Returns how many.
+pub fn presets_open_in_the_explorer(browser: &mut Browser<'_>, address: &str) -> usize {
+    let (page, mut opened) = (browser.get(address).body, 0);
+    for links in between(&page, "<p class=\"save\">", "</p>") {
+        let links: Vec<String> = between(links, "href=\"", "\"").map(unescaped).collect();
+        let [explorer, .., file] = &links[..] else { continue };
+        let preset = figures(browser, file);
+        if explorer.starts_with("/explore?") && !preset.is_empty() {
+            let explored = figures(browser, &format!("{explorer}&csv=view"));
+            for figure in preset.iter().take(3) {
+                assert!(
+                    explored.contains(figure),
+                    "{file} has {figure:?}, and {explorer} has {explored:?}"
+                );
+            }
+            opened += 1;
+        }
+    }
+    opened
+}

@@ -34,6 +34,7 @@ pub fn every_table_has_the_numbers_of_the_route(
     address: &str,
 ) -> usize {
     let mut browser = served.signed_in(user);
+    assert!(crate::links::presets_open_in_the_explorer(&mut browser, address) > 0, "{address}");
     let page = browser.get(address).body;
     let linked = page.split("csv=").skip(1).filter_map(|rest| rest.split('"').next());
     let credentials =

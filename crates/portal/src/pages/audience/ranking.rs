@@ -75,6 +75,7 @@ fn draft(shelf: &Shelf<'_>, target: &Target) -> Result<Draft> {
         statement
     });
     let order = shown::chosen(&ORDERS, visit.field("order"), "");
+    let explorer = released::in_explorer(shelf, by, category.unwrap_or(&""), target);
     Ok(Draft {
         template: "audience.html",
         path: "/audience",
@@ -86,7 +87,7 @@ fn draft(shelf: &Shelf<'_>, target: &Target) -> Result<Draft> {
         ]
         .map(|(name, value)| (name, value.to_owned()))
         .into(),
-        values: json!({ "by": by.name(), "category": category, "categories": categories, "order": order, "orders": ORDERS, "asks": asks, "length": length, "lengths": lengths }),
+        values: json!({ "explorer": explorer, "by": by.name(), "category": category, "categories": categories, "order": order, "orders": ORDERS, "asks": asks, "length": length, "lengths": lengths }),
         rows,
         everybody,
         statement,

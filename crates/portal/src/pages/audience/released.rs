@@ -1,4 +1,4 @@
-//! An audience's figures from releases.
+//! An audience's figures from releases: the explorer's views of several measures, side by side.
 
 use std::collections::BTreeMap;
 
@@ -10,7 +10,7 @@ use publication::dimension::Dimension;
 
 use super::Row;
 use super::target::Target;
-use crate::brief::{Panel, Question, Shelf, Subject};
+use crate::brief::{Axis, Line, Panel, Question, Shelf, Subject, View};
 use crate::cells::Cell;
 
 /// The release whose days a page is about.
@@ -45,8 +45,8 @@ pub fn sources(shelf: &Shelf<'_>) -> Result<Vec<Panel>> {
 
 /// The estimates of a request that are published and whole, by their first label.
 fn whole(shelf: &Shelf<'_>, request: &Request) -> Result<BTreeMap<String, Estimate>> {
-    let estimates =
-        shelf.estimator.estimate(request)?.into_iter().flat_map(|answer| answer.estimates);
+    let line = Line::new(request.clone(), request.by.iter().copied().map(Axis::Key));
+    let estimates = View::of(shelf, [line])?.entries.into_iter().map(|entry| entry.estimate);
     let whole = estimates.filter(|estimate| estimate.value().is_some() && !estimate.lacks_parts);
     Ok(whole.map(|estimate| (estimate.labels[0].clone(), estimate)).collect())
 }
@@ -70,6 +70,30 @@ pub fn rows(shelf: &Shelf<'_>, by: Dimension, target: &Target) -> Result<Vec<Row
         ..Row::of(shelf.visit, &code).with_reach(reaches.remove(&code))
     };
     Ok(whole(shelf, &request)?.into_iter().map(row).collect())
+}
+
+/// The address at which the explorer has the people of the same sites or categories.
+pub fn in_explorer(
+    shelf: &Shelf<'_>,
+    by: Dimension,
+    category: &str,
+    target: &Target,
+) -> Option<String> {
+    let mut fields = vec![
+        ("measure", AUDIENCE.name),
+        ("of", category),
+        ("period", &leading(shelf)?.period),
+        ("by", by.name()),
+    ];
+    for (key, codes) in target.conditions() {
+        fields.push((key.name(), codes[0]));
+        // Only ages have several values.
+        fields.extend(codes[1..].last().map(|oldest| ("age_band_to", *oldest)));
+    }
+    Some(crate::visit::address(
+        "/explore",
+        fields.into_iter().filter(|(_, value)| !value.is_empty()),
+    ))
 }
 
 /// The published sites or categories of everybody, with the time that their users spend.

@@ -2,11 +2,12 @@
 
 use error::Result;
 use estimator::{Form, When};
+use publication::dimension::Dimension;
 use serde::Serialize;
 
 use super::tables::{Lines, Tables};
 use super::wish::{FAMILIES, Wish, family_of};
-use crate::brief::View;
+use crate::brief::{Axis, View};
 
 pub struct Fitted<'page> {
     pub wish: Wish,
@@ -14,6 +15,15 @@ pub struct Fitted<'page> {
     /// What became of its subjects; the lines themselves are in the view.
     pub subjects: Lines,
     pub dropped: Vec<Dropped>,
+}
+
+impl Fitted<'_> {
+    /// Whether it lists dates that nobody asked for, since their people cannot be added up.
+    pub fn is_split_by_date(&self) -> bool {
+        let by_date = Axis::Key(Dimension::Day);
+        !self.wish.axes.contains(&by_date)
+            && self.view.lines.iter().any(|line| line.axes.contains(&by_date))
+    }
 }
 
 /// A choice that no table has, by the section and the code of its text.

@@ -8,7 +8,7 @@ use estimator::measure::{DAILY_TRIPS, DAILY_VISITORS, PEOPLE, PRESENT, TRIPS, VI
 use estimator::{Form, Measure, State};
 use publication::dimension::{Dimension, bands, dayparts};
 
-use super::fit::{Fitted, estimated};
+use super::fit::{Fitted, estimated, fit};
 use super::tables::Tables;
 use super::wish::{Condition, Wish, family_of};
 use crate::brief::{Axis, View};
@@ -82,15 +82,7 @@ fn coarser(tables: &Tables<'_, '_>, wish: &Wish) -> Vec<Wish> {
         by_part_of_day.axes[position] = coarser_axis(wish.axes[position]);
         wishes.push(by_part_of_day.clone());
     }
-    let anchors = wish
-        .subjects
-        .iter()
-        .filter_map(|subject| subject.anchors.iter().find(|anchor| anchor.is_wider));
-    let larger = tables
-        .names
-        .read(&anchors.map(|anchor| anchor.label.token()).collect::<Vec<_>>().join(";"))
-        .subjects;
-    let larger = (!larger.is_empty()).then(|| Wish { subjects: larger, ..wish.clone() });
+    let larger = with_larger_subjects(tables, wish);
     // People stand in for people, but kilometres do not for trips.
     let is_of_people = ["footfall", "everybody"].contains(&family_of(wish.measure).name);
     let related = |wish: &Wish| {
@@ -102,6 +94,32 @@ fn coarser(tables: &Tables<'_, '_>, wish: &Wish) -> Vec<Wish> {
     all.extend(wishes.iter().flat_map(related));
     all.extend(larger.iter().cloned().chain(larger.iter().flat_map(related)));
     all
+}
+
+fn with_larger_subjects(tables: &Tables<'_, '_>, wish: &Wish) -> Option<Wish> {
+    let anchors = wish
+        .subjects
+        .iter()
+        .filter_map(|subject| subject.anchors.iter().find(|anchor| anchor.is_wider));
+    let larger = tables
+        .names
+        .read(&anchors.map(|anchor| anchor.label.token()).collect::<Vec<_>>().join(";"))
+        .subjects;
+    (!larger.is_empty()).then(|| Wish { subjects: larger, ..wish.clone() })
+}
+
+/// For subjects that no table has: the nearest view with a figure of what they lie in.
+pub fn of_larger_place<'page>(
+    tables: &Tables<'_, 'page>,
+    wish: &Wish,
+) -> Result<Option<Fitted<'page>>> {
+    let Some(larger) = with_larger_subjects(tables, wish) else { return Ok(None) };
+    match fit(tables, &larger, true)? {
+        Some(hidden) if hidden.view.published().next().is_none() => {
+            Ok(nearest(tables, &hidden, None)?.pop())
+        }
+        fitted => Ok(fitted),
+    }
 }
 
 /// The same with a condition or a breakdown less, and with none.

@@ -66,14 +66,20 @@ pub fn form(
             (!measures.is_empty()).then(|| json!({ "name": family.name, "measures": measures })),
         );
     }
-    // A breakdown that is only a question stays chosen, so that its price stays on the page.
+    // A choice that is only a question stays chosen, so that its price stays on the page.
     let is_priced =
         may_ask && Question::of(tables.shelf, asked).is_some() && asked.measure == wish.measure;
     let chosen = if is_priced { &asked.axes } else { &wish.axes };
+    let when =
+        if is_priced && matches!(asked.when, When::Days(_)) { &asked.when } else { &wish.when };
     let mut breakdowns = Vec::new();
     for position in 0..=chosen.len().min(1) {
-        let before =
-            Wish { axes: chosen[..position].to_vec(), conditions: Vec::new(), ..wish.clone() };
+        let before = Wish {
+            axes: chosen[..position].to_vec(),
+            conditions: Vec::new(),
+            when: when.clone(),
+            ..wish.clone()
+        };
         breakdowns.push(json!({
             "chosen": chosen.get(position).map(|axis| code_of(wish, *axis).name()),
             "offered": breakdowns_after(tables, &before, may_ask)?,
@@ -100,9 +106,10 @@ pub fn form(
         conditions: Vec::new(),
         ..wish.clone()
     };
-    let has_dates = matches!(wish.when, When::Days(_))
+    let has_dates = matches!(when, When::Days(_))
+        || is_priced
         || first_answered(tables, on_a_day.and_related().into_iter())?.is_some();
-    let other = if let Some(Against::When(when)) = &wish.against { when } else { &wish.when };
+    let other = if let Some(Against::When(other)) = &wish.against { other } else { when };
     let ends = |when: &When| {
         let measured: Vec<String> =
             dates_of(when).iter().filter(|day| days.contains(day)).map(Date::to_string).collect();
@@ -112,12 +119,16 @@ pub fn form(
         "measure": wish.measure.name, "families": families, "breakdowns": breakdowns, "months": months,
         "weeks": weeks.iter().filter(|_| has_dates).map(When::to_string).collect::<Vec<_>>(),
         "days": days.iter().rev().filter(|_| has_dates).map(Date::to_string).collect::<Vec<_>>(),
-        "period": ends(&wish.when), "other": ends(other), "is_of_days": matches!(wish.when, When::Days(_)),
+        "period": ends(when), "other": ends(other), "is_of_days": matches!(when, When::Days(_)),
         "directions": wish.is_of_flows().then(|| [End::From, End::To].map(|end| direction_of(wish.measure, end))),
         "form": form_name(wish.form), "narrowings": [], "forms": [], "comparisons": [],
     });
     if let Some(fitted) = fitted {
-        form["narrowings"] = json!(narrowings(tables, wish)?);
+        let mut narrowings = narrowings(tables, wish)?;
+        if is_priced {
+            add_priced_narrowings(tables, asked, &mut narrowings);
+        }
+        form["narrowings"] = json!(narrowings);
         (form["forms"], form["comparisons"]) =
             (json!(forms(tables, fitted)?), json!(comparisons(tables, fitted)?));
     }
@@ -243,6 +254,44 @@ fn narrowings(tables: &Tables<'_, '_>, wish: &Wish) -> Result<Vec<Narrowing>> {
         });
     }
     Ok(all)
+}
+
+/// Where only a question answers, its form has the conditions of questions, and none that the nearest table assumes.
+/// Dates get them too, since hardly any table divides a date.
+fn add_priced_narrowings(tables: &Tables<'_, '_>, asked: &Wish, narrowings: &mut Vec<Narrowing>) {
+    let is_released = tables.answers(asked).unwrap_or(true);
+    if is_released && !matches!(asked.when, When::Days(_)) {
+        return;
+    }
+    for key in [Dimension::DayType, Dimension::Hour, Dimension::AgeBand, Dimension::Gender] {
+        let axis = code_of(asked, Axis::Key(key));
+        if is_released && narrowings.iter().any(|narrowing| narrowing.key == axis.name()) {
+            continue;
+        }
+        narrowings.retain(|narrowing| narrowing.key != axis.name());
+        if asked.axes.iter().any(|other| code_of(asked, *other) == axis)
+            || key == Dimension::DayType && matches!(asked.when, When::Days(_))
+        {
+            continue;
+        }
+        let labels = super::question::listed(key).unwrap_or_default();
+        let chosen = asked
+            .conditions
+            .iter()
+            .find(|condition| code_of(asked, Axis::Key(condition.key)) == axis);
+        let (_, shown) =
+            chosen.and_then(|condition| condition.among(key, &labels)).unwrap_or_default();
+        let (first, last) = shown.split_once("..").unwrap_or((&shown, ""));
+        narrowings.push(Narrowing {
+            key: axis.name(),
+            word: axis.name(),
+            first: first.to_owned(),
+            last: last.to_owned(),
+            has_span: labels.len() > 3,
+            labels: Some(labels.iter().map(|label| tables.shelf.label(key, label)).collect()),
+            is_needed: false,
+        });
+    }
 }
 
 /// The view's first line, confined to the places and sites of its largest number, with a changed request.

@@ -7,16 +7,16 @@ use estimator::measure::{
     AUDIENCE, COMMUTERS, LOCAL_AUDIENCE, PEOPLE, SHARED_AUDIENCE, SHARED_PEOPLE, TRAVELLERS,
     VISITORS,
 };
-use estimator::{Measure, Request, When, measured_days};
+use estimator::{Against, Basis, Break, Form, Measure, Request, When, measured_days};
 use jiff::civil::Date;
 use publication::dimension::{Codes, Dimension};
 use publication::{Manifest, View as SqlView};
 use query::view::Meaning;
 
-use super::fit::Fitted;
+use super::fit::{Dropped, Fitted};
 use super::tables::{Lines, SIDE_BY_SIDE, direction_of, filter_of, key_among};
-use super::wish::{End, Wish, family_of};
-use crate::brief::{Axis, Entry, Label, Line, Shelf, Subject, View, dates_of};
+use super::wish::{Condition, End, Wish, family_of, form_name};
+use crate::brief::{Axis, Entry, Label, Line, Shelf, Subject, View, dates_of, other_period};
 use crate::pages::audience::question::{Counts, Statement, one_of};
 use crate::pages::shown;
 use crate::subjects::Names;
@@ -28,24 +28,27 @@ pub struct Question<'page> {
     lines: Vec<Line>,
     /// The code of a row, and the text from `FROM` on.
     selects: Vec<[String; 2]>,
+    /// The period of the wish, and perhaps the one that it is compared with.
+    periods: Vec<CountedDays<'page>>,
+}
+
+/// The days of one month that a question counts.
+#[derive(Clone)]
+struct CountedDays<'page> {
+    when: When,
+    days: BTreeSet<Date>,
     /// A release of the same month, whose days and basis the question takes.
     release: &'page Manifest,
 }
 
-impl<'page> Question<'page> {
-    /// None if SQL has no such view or column, or the days lie in two months.
-    pub fn of(shelf: &Shelf<'page>, wish: &Wish) -> Option<Self> {
-        if [&COMMUTERS, &LOCAL_AUDIENCE, &SHARED_AUDIENCE, &SHARED_PEOPLE].contains(&wish.measure) {
-            return None;
-        }
-        let measure: &Measure = [&VISITORS, &PEOPLE, &TRAVELLERS, &AUDIENCE]
-            .into_iter()
-            .find(|of_people| family_of(wish.measure).measures.contains(of_people))?;
-        let wanted = dates_of(&wish.when);
-        let (releases, products) = (
-            shelf.source.readable.products.iter().flat_map(|product| &product.manifests),
-            measure.products(),
-        );
+/// What questions count: different people.
+pub const COUNTED: [&Measure; 4] = [&VISITORS, &PEOPLE, &TRAVELLERS, &AUDIENCE];
+
+impl<'page> CountedDays<'page> {
+    /// None if no day of the period was measured, or its days lie in two months.
+    fn of(shelf: &Shelf<'page>, measure: &Measure, when: &When) -> Option<Self> {
+        let (wanted, products) = (dates_of(when), measure.products());
+        let releases = shelf.source.readable.products.iter().flat_map(|product| &product.manifests);
         let release = releases
             .filter(|release| {
                 release.days().is_some()
@@ -56,32 +59,86 @@ impl<'page> Question<'page> {
             })?;
         let mut days: BTreeSet<Date> = measured_days(release).into_iter().collect();
         days.retain(|day| wanted.is_empty() || wanted.contains(day));
-        if days.is_empty() || wish.subjects.len() > SIDE_BY_SIDE {
-            return None;
-        }
         let when = if wanted.is_empty() {
             When::Month(release.period.parse().ok()?)
         } else {
-            wish.when.clone()
+            when.clone()
         };
+        (!days.is_empty()).then_some(Self { when, days, release })
+    }
+
+    /// The period to stand beside it. More days have more different people, so it must have as many, within a tenth.
+    fn other(&self, shelf: &Shelf<'page>, measure: &Measure, against: &Against) -> Option<Self> {
+        let other = Self::of(shelf, measure, &other_period(&self.when, against)?)?;
+        let is_alike = 10 * self.days.len().abs_diff(other.days.len()) <= self.days.len()
+            && Break::between(self.release, other.release, Basis::Adults).is_none();
+        (is_alike && other.days != self.days).then_some(other)
+    }
+}
+
+impl<'page> Question<'page> {
+    /// None if SQL has no such view or column, or the days lie in two months.
+    pub fn of(shelf: &Shelf<'page>, wish: &Wish) -> Option<Self> {
+        if [&COMMUTERS, &LOCAL_AUDIENCE, &SHARED_AUDIENCE, &SHARED_PEOPLE].contains(&wish.measure) {
+            return None;
+        }
+        let measure = COUNTED
+            .into_iter()
+            .find(|of_people| family_of(wish.measure).measures.contains(of_people))?;
+        if wish.subjects.len() > SIDE_BY_SIDE {
+            return None;
+        }
+        let period = CountedDays::of(shelf, measure, &wish.when)?;
+        let other = wish.against.as_ref().and_then(|against| period.other(shelf, measure, against));
         let by_date =
             |axis: &Axis| if *axis == Axis::Weekday { Axis::Key(Dimension::Day) } else { *axis };
+        // The form sends the kind of day that a month's table needed. Chosen dates have their own kinds.
+        let is_meant = |condition: &&Condition| {
+            condition.key != Dimension::DayType || !matches!(wish.when, When::Days(_))
+        };
         let wish = Wish {
-            when,
+            when: period.when.clone(),
+            subjects: wish.subjects.iter().chain(&wish.rival).cloned().collect(),
             axes: wish.axes.iter().map(by_date).collect(),
-            conditions: wish.conditions.clone(),
+            conditions: wish.conditions.iter().filter(is_meant).cloned().collect(),
             ..wish.bare().of(measure)
         };
-        let mut question =
-            Self { wish: wish.clone(), lines: Vec::new(), selects: Vec::new(), release };
+        // Two periods have no date in common.
+        let other = other.filter(|_| !wish.axes.contains(&Axis::Key(Dimension::Day)));
+        let periods: Vec<CountedDays<'page>> = [period].into_iter().chain(other).collect();
+        let mut question = Self {
+            wish: wish.clone(),
+            lines: Vec::new(),
+            selects: Vec::new(),
+            periods: periods.clone(),
+        };
         let subjects =
             wish.subjects.iter().map(Some).chain(wish.subjects.is_empty().then_some(None));
         for (position, subject) in subjects.enumerate() {
             for end in if wish.is_of_flows() { wish.ends } else { &[End::From] } {
-                question.add(shelf, position, subject, *end, &days)?;
+                for period in &periods {
+                    question.add(shelf, position, subject, *end, period)?;
+                }
             }
         }
         Some(question)
+    }
+
+    /// The choices of a wish that its answer lacks.
+    pub fn dropped(&self, wish: &Wish) -> Vec<Dropped> {
+        let comparison = (wish.against.is_some() && self.periods.len() == 1)
+            .then_some(Dropped { section: "explore", code: "this_comparison" });
+        let form = (wish.form != Form::Count)
+            .then(|| Dropped { section: "form", code: form_name(wish.form) });
+        comparison.into_iter().chain(form).collect()
+    }
+
+    fn release_of(&self, line: &Line) -> &'page Manifest {
+        self.periods
+            .iter()
+            .find(|period| period.when == line.request.when)
+            .unwrap_or(&self.periods[0])
+            .release
     }
 
     fn add(
@@ -90,7 +147,7 @@ impl<'page> Question<'page> {
         position: usize,
         subject: Option<&Subject>,
         end: End,
-        days: &BTreeSet<Date>,
+        period: &CountedDays<'_>,
     ) -> Option<()> {
         let (wish, measure) = (&self.wish, self.wish.measure);
         let anchor = subject.and_then(|subject| subject.anchors.first());
@@ -124,14 +181,17 @@ impl<'page> Question<'page> {
         let by: Vec<Dimension> =
             wish.axes.iter().map(|axis| in_view(axis.key()?)).collect::<Option<_>>()?;
         let mut line = Line::new(
-            Request::new(measure).during(wish.when.clone()),
+            Request::new(measure).during(period.when.clone()),
             by.iter().copied().map(Axis::Key),
         );
         (line.series.subject, line.series.about) =
             (position, anchor.map(|anchor| anchor.label.clone()));
-        line.series.part =
+        let direction =
             wish.is_of_flows().then(|| Label::plain("direction", direction_of(measure, end)));
-        let dates: Vec<String> = days.iter().map(|day| format!("DATE '{day}'")).collect();
+        let named_period =
+            (self.periods.len() > 1).then(|| Label::plain("period", &period.when.to_string()));
+        line.series.part = Label::chain(direction.into_iter().chain(named_period));
+        let dates: Vec<String> = period.days.iter().map(|day| format!("DATE '{day}'")).collect();
         let mut conditions = vec![format!("r.day IN ({})", dates.join(", "))];
         if let Some(filter) = &filter {
             conditions.push(one_of(
@@ -145,25 +205,15 @@ impl<'page> Question<'page> {
             conditions.push(one_of("r.segment", &publication::dimension::bands::STAYERS));
         }
         for condition in &wish.conditions {
-            let key = in_view(condition.key).filter(|_| condition.last.is_empty())?;
-            if key.level().is_some() || key == Dimension::Site {
-                let codes = Names::new(shelf).ok()?.codes_of(key, &condition.first)?;
-                let labels: Vec<&str> = codes.iter().map(String::as_str).collect();
-                conditions.push(one_of(&column(key)?, &labels));
-                line.at.push((key, codes.join("+")));
-                continue;
-            }
-            let label = if key == Dimension::Gender {
-                condition.first.trim_end_matches('+')
-            } else {
-                &condition.first
-            };
+            let key = in_view(condition.key)
+                .filter(|key| condition.last.is_empty() || listed(*key).is_some())?;
+            let (labels, shown) = labels_of(shelf, key, condition)?;
             conditions.push(if key == Dimension::Hour {
-                format!("r.hour = {}", label.parse::<u8>().ok()?)
+                format!("r.hour IN ({})", labels.join(", "))
             } else {
-                one_of(&column(key)?, &[label])
+                one_of(&column(key)?, &labels.iter().map(String::as_str).collect::<Vec<_>>())
             });
-            line.at.push((key, label.to_owned()));
+            line.at.push((key, shown));
         }
         let groups: Vec<String> = by.into_iter().map(column).collect::<Option<_>>()?;
         let is_joined = conditions.iter().chain(&groups).any(|text| text.starts_with("s."));
@@ -185,7 +235,7 @@ impl<'page> Question<'page> {
     }
 
     pub fn statement(&self) -> Statement {
-        Statement::of_people(&self.selects, shown::is_weighted(self.release))
+        Statement::of_people(&self.selects, shown::is_weighted(self.periods[0].release))
     }
 
     /// Its view, with the numbers of its answer if there is one.
@@ -198,7 +248,12 @@ impl<'page> Question<'page> {
             let line: usize = parts.next()?.parse().ok()?;
             estimate.outage = *outages.get(line)?;
             estimate.labels = parts.map(str::to_owned).collect();
-            Some(Entry { line, estimate, index: None, releases: vec![self.release] })
+            Some(Entry {
+                line,
+                estimate,
+                index: None,
+                releases: vec![self.release_of(&self.lines[line])],
+            })
         });
         let mut entries: Vec<Entry<'page>> = entries.collect();
         let policy = shelf.visit.portal.service.run().policy;
@@ -233,13 +288,37 @@ impl<'page> Question<'page> {
                 continue;
             };
             let mut request =
-                Request::new(measure).during(When::Month(self.release.period.parse()?));
+                Request::new(measure).during(When::Month(self.release_of(line).period.parse()?));
             request.filters.push(place);
             let released = View::of(shelf, [Line::new(request, [])])?;
             outage = outage.or(released.entries.iter().find_map(|entry| entry.estimate.outage));
         }
         Ok(outage)
     }
+}
+
+/// The labels of a key of SQL that a condition stands for, and their code on the page.
+fn labels_of(
+    shelf: &Shelf<'_>,
+    key: Dimension,
+    condition: &Condition,
+) -> Option<(Vec<String>, String)> {
+    if key.level().is_some() || key == Dimension::Site {
+        let codes = Names::new(shelf).ok()?.codes_of(key, &condition.first)?;
+        return Some((codes.clone(), codes.join("+")));
+    }
+    condition.among(key, &listed(key).unwrap_or_else(|| vec![condition.first.clone()]))
+}
+
+/// The labels of the keys to which any question can be confined, whichever tables are released.
+pub fn listed(key: Dimension) -> Option<Vec<String>> {
+    Some(match key {
+        Dimension::Hour => (0..24).map(|hour| hour.to_string()).collect(),
+        Dimension::AgeBand => reference::AgeBand::ALL.map(|band| band.label().to_owned()).into(),
+        Dimension::Gender => ["F", "M"].map(str::to_owned).into(),
+        Dimension::DayType => publication::dimension::DAY_TYPES.map(str::to_owned).into(),
+        _ => return None,
+    })
 }
 
 /// The keys that a buyer's question may have. The others of SQL need an analyst's knowledge.

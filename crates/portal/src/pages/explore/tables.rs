@@ -294,30 +294,8 @@ impl<'shelf, 'page> Tables<'shelf, 'page> {
         key: Dimension,
         condition: &Condition,
     ) -> Result<Option<(Vec<String>, String)>> {
-        let labels = Self::labels(layout, key)?;
-        let position = |text: &str| {
-            labels.iter().position(|label| {
-                label.trim_end_matches('+').eq_ignore_ascii_case(text.trim_end_matches('+'))
-            })
-        };
-        // The form asks with an empty label whether any could be chosen.
-        if let Some(first) = position(&condition.first)
-            .or((condition.first.is_empty() && !labels.is_empty()).then_some(0))
-        {
-            let last = position(&condition.last).unwrap_or(first);
-            // Hours go on past midnight.
-            let last = if last < first && key != Dimension::Hour { first } else { last };
-            let span = labels
-                .iter()
-                .cycle()
-                .skip(first)
-                .take((labels.len() + last - first) % labels.len() + 1);
-            let shown = if first == last {
-                labels[first].clone()
-            } else {
-                format!("{}..{}", labels[first], labels[last])
-            };
-            return Ok(Some((span.cloned().collect(), shown)));
+        if let Some(listed) = condition.among(key, &Self::labels(layout, key)?) {
+            return Ok(Some(listed));
         }
         let codes = self.names.codes_of(key, &condition.first);
         Ok(codes.map(|codes| (codes.clone(), codes.join("+"))))

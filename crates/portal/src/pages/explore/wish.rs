@@ -93,6 +93,34 @@ pub struct Condition {
     pub last: String,
 }
 
+impl Condition {
+    /// Those of a key's `labels` that it stands for, and their code on the page.
+    pub fn among(&self, key: Dimension, labels: &[String]) -> Option<(Vec<String>, String)> {
+        let position = |text: &str| {
+            labels.iter().position(|label| {
+                label.trim_end_matches('+').eq_ignore_ascii_case(text.trim_end_matches('+'))
+            })
+        };
+        // The form asks with an empty label whether any could be chosen.
+        let first =
+            position(&self.first).or((self.first.is_empty() && !labels.is_empty()).then_some(0))?;
+        let last = position(&self.last).unwrap_or(first);
+        // Hours go on past midnight.
+        let last = if last < first && key != Dimension::Hour { first } else { last };
+        let span = labels
+            .iter()
+            .cycle()
+            .skip(first)
+            .take((labels.len() + last - first) % labels.len() + 1);
+        let shown = if first == last {
+            labels[first].clone()
+        } else {
+            format!("{}..{}", labels[first], labels[last])
+        };
+        Some((span.cloned().collect(), shown))
+    }
+}
+
 #[derive(Clone)]
 pub struct Wish {
     pub measure: &'static Measure,

@@ -1,16 +1,16 @@
-//! Where 70 % of a place's visitors live, and how far the catchments of several places overlap.
+//! The preset of a place's visitors by home, with two findings: where 70 % live, and how far several catchments overlap.
 
 use std::collections::BTreeSet;
 
 use error::Result;
-use estimator::Catchment;
+use estimator::measure::{PEOPLE, VISITORS};
+use estimator::{Catchment, Request, When};
 use publication::dimension::Dimension;
-use reference::{Level, OwnZone};
+use reference::OwnZone;
 use serde_json::json;
 
-use crate::brief::{Form, Label, Panel, Series, Shelf, Subject, origin};
+use crate::brief::{Axis, Form, Label, Line, Panel, Series, Shelf, Subject, View};
 use crate::cells::Cell;
-use crate::map::Map;
 
 /// The map of the first subject, and what the others share with it.
 pub fn panels(
@@ -24,25 +24,7 @@ pub fn panels(
     if core.is_empty() {
         return Ok(Vec::new());
     }
-    let shares: Vec<Cell> = catchment.homes.iter().map(Cell::of).collect();
-    let level = catchment.by.level().unwrap_or(Level::District);
     let inside: BTreeSet<&str> = core.iter().flat_map(|home| catchment.members(home)).collect();
-
-    let shaded = &shares[..core.len()];
-    let mut pools = catchment.pools.clone();
-    pools.retain(|pool, _| shaded.iter().any(|it| it.code == *pool));
-    let (map, field) = if level == Level::Lad {
-        (Map::of(level, shaded, shaded.iter().filter_map(|it| it.value).collect()), "lad")
-    } else {
-        (Map::of_partners(shaded, pools), "code")
-    };
-    let mut map = map.leading_to(Some(shelf.link("/place", (field, ""))));
-    map.chosen = subjects.iter().map(|it| it.label.code.clone()).collect();
-    map.is_catchment = true;
-    if let Some(zone) = zone {
-        map.add_zone(gazetteer, zone, None);
-    }
-
     let blank = |id, form| Panel {
         id,
         form,
@@ -50,27 +32,18 @@ pub fn panels(
         words: "non_residents",
         ..Panel::default()
     };
-    let mut series = Series {
-        about: Some(place.clone()),
-        origins: vec![origin(catchment.release)],
-        ..Series::default()
-    };
-    let mut panel = Panel {
-        by: catchment.by.name(),
-        level: gazetteer.level(level),
-        ..blank("catchment_map", Form::Map)
-    };
-    panel.rows = shares.iter().map(|share| shelf.label(catchment.by, &share.code)).collect();
-    panel.series.push(Series { cells: shares, ..series.clone() });
-    panel.defined_by = if catchment.has_residents { "people" } else { "visitors" };
-    let fields = [
-        ("measure", panel.defined_by),
-        ("of", place.token()),
-        ("period", &catchment.release.period),
-        ("by", panel.by),
-        ("form", "share"),
-    ];
-    panel.explorer = fields.map(|(field, value)| (field, value.to_owned())).into();
+    let view = shares_by_home(shelf, &subjects[0], &catchment)?;
+    let mut panel = view.panel(shelf, blank("catchment_map", Form::Map));
+
+    let (mut shaded, mut pools) = (panel.clone(), catchment.pools.clone());
+    shaded.truncate(core.len());
+    pools.retain(|pool, _| shaded.rows.iter().any(|row| row.code == *pool));
+    let Some(mut map) = shaded.map(shelf, pools) else { return Ok(Vec::new()) };
+    map.chosen = subjects.iter().map(|it| it.label.code.clone()).collect();
+    map.is_catchment = true;
+    if let Some(zone) = zone {
+        map.add_zone(gazetteer, zone, None);
+    }
     // A pool of one place is that place.
     for row in &mut panel.rows {
         if let Some([only]) = catchment.pools.get(&row.code).map(Vec::as_slice) {
@@ -83,6 +56,7 @@ pub fn panels(
         "places": inside.len(), "has_residents": catchment.has_residents,
     });
 
+    let mut series = Series { cells: Vec::new(), estimates: Vec::new(), ..panel.series[0].clone() };
     let mut overlap = Panel { by: "place", ..blank("catchment_overlap", Form::Bars) };
     for subject in &subjects[1..] {
         if let Some(other) = read(shelf, subject)?.filter(|other| other.by == catchment.by) {
@@ -94,6 +68,23 @@ pub fn panels(
     }
     overlap.series.push(series);
     Ok([panel, overlap].into_iter().filter(|it| !it.rows.is_empty()).collect())
+}
+
+/// The explorer's view of the homes of a catchment, in its order.
+fn shares_by_home<'page>(
+    shelf: &Shelf<'page>,
+    subject: &Subject,
+    catchment: &Catchment<'_>,
+) -> Result<View<'page>> {
+    let request = Request::new(if catchment.has_residents { &PEOPLE } else { &VISITORS })
+        .during(When::Month(catchment.release.period.parse()?))
+        .only(subject.anchors[0].key, [&subject.label.code])
+        .in_form(estimator::Form::Share);
+    let mut line = Line::new(request, [Axis::Key(catchment.by)]);
+    line.series.about = Some(subject.label.clone());
+    let mut view = View::of(shelf, [line])?;
+    view.keep_in_order(catchment.homes.iter().map(|home| home.labels[0].as_str()));
+    Ok(view)
 }
 
 fn read<'page>(shelf: &Shelf<'page>, subject: &Subject) -> Result<Option<Catchment<'page>>> {
