@@ -189,8 +189,6 @@ struct Piece {
     /// How its visit was seen, and how the way to it was.
     trace: Trace,
     trace_of_arrival: Trace,
-    /// The hour of the trip to it, where that is not the end of the stay before.
-    hour_of_trip: Option<u8>,
 }
 
 impl Piece {

@@ -265,15 +265,14 @@ impl Life<'_> {
             (_, true) => WORK,
             _ => OTHER,
         };
-        let row =
-            row_on(from.day, to.hour_of_trip.unwrap_or_else(|| from.day.local.hour(from.end)))
-                .at(Role::Origin, from.sector)
-                .at(Role::Destination, to.sector)
-                .traced(to.trace_of_arrival, &TRACE_OF_TRIP)
-                .with(D::Purpose, purpose)
-                .with(D::DistanceBand, distance)
-                .with(D::OriginActivity, activity(0))
-                .with(D::DestinationActivity, activity(1));
+        let row = row_on(from.day, from.day.local.hour(from.end))
+            .at(Role::Origin, from.sector)
+            .at(Role::Destination, to.sector)
+            .traced(to.trace_of_arrival, &TRACE_OF_TRIP)
+            .with(D::Purpose, purpose)
+            .with(D::DistanceBand, distance)
+            .with(D::OriginActivity, activity(0))
+            .with(D::DestinationActivity, activity(1));
         Some(row.adding(from.gap_to(to)?.saturating_mul(STEP_MINUTES)))
     }
 

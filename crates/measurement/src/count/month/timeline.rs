@@ -236,7 +236,6 @@ fn append_stays(
         if let Some(first) = pieces.get_mut(first) {
             first.is_arrival = has_stayed && inside.is_some();
             first.trace_of_arrival = visit.trace_of_way;
-            first.hour_of_trip = visit.hour_of_trip;
             // Each outing that is missed hides a return home too.
             first.trace =
                 if visit.place == of.home() { trace_before.max(visit.trace) } else { visit.trace };
@@ -266,6 +265,5 @@ fn piece(
         is_arrival: false,
         trace: Trace::Clear,
         trace_of_arrival: Trace::Clear,
-        hour_of_trip: None,
     }
 }

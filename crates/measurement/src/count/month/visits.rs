@@ -33,9 +33,6 @@ const AWAY_M: f64 = 100_000.0;
 /// 25 minutes: sightings at one place that span so long are a visit for sure.
 const SURE_STEPS: usize = 5;
 
-/// Two hours: an outing begins and ends within so long of its sightings.
-const OUTING_STEPS: usize = 24;
-
 /// A place is on the way if it makes the way at most this many times as long.
 const DETOUR: f64 = 1.3;
 
@@ -50,8 +47,6 @@ pub struct Visit {
     pub trace: Trace,
     /// That of the way to it.
     pub trace_of_way: Trace,
-    /// The hour of that way, if it belongs to an outing.
-    pub hour_of_trip: Option<u8>,
 }
 
 /// What the visits of a person are inferred with.
@@ -130,11 +125,6 @@ impl Inference<'_> {
                     visits[at].trace_of_way = evidence.trace(visits[at].trace_of_way);
                 }
             }
-            let beside_outing =
-                self.beside_outing([&from, &to], silence).filter(|_| !self.clock.is_night(left));
-            let departure = beside_outing
-                .and_then(|steps| self.clock.departure_by_day(errand, steps, coin >> 8));
-            visits[at].hour_of_trip = departure.map(|step| self.clock.hour(step));
             (visits[at - 1].end, visits[at].start) = (left, left + way);
         }
         visits.first_mut().into_iter().for_each(|it| it.start = self.clock.first(days.start));
@@ -142,24 +132,6 @@ impl Inference<'_> {
             .last_mut()
             .into_iter()
             .for_each(|it| it.end = it.end.max(self.clock.first(days.end)));
-    }
-
-    /// The part of a silence in which somebody went on an outing or came back; none for any other trip, or a brief silence.
-    ///
-    /// A stay that fills a silence also stands for the time of those that were missed. Its trips stand for their trips, which
-    /// were made around the sighting: a shopper seen at 15:00 and at home at 23:00 has no evening trip. So the hours of trips
-    /// follow the sightings of a town, and not the profile of a survey.
-    fn beside_outing(&self, ends: [&Visit; 2], [first, last]: [usize; 2]) -> Option<[usize; 2]> {
-        let is_outing = |visit: &Visit| {
-            ![None, self.home(), self.work()].contains(&visit.place)
-                && visit.trace != Trace::Regular
-        };
-        match ends.map(is_outing) {
-            _ if last - first <= OUTING_STEPS => None,
-            [true, false] => Some([first, first + OUTING_STEPS]),
-            [false, true] => Some([last - OUTING_STEPS, last]),
-            _ => None,
-        }
     }
 
     /// The middle hour of each night within a silence, as a visit at home.
@@ -225,7 +197,6 @@ impl Visit {
             is_sure,
             trace: Trace::Clear,
             trace_of_way: Trace::Clear,
-            hour_of_trip: None,
         }
     }
 

@@ -74,17 +74,3 @@ fn nobody_travels_at_night_unless_a_sighting_suggests_it() {
     );
     assert!((by_night("5:40-14:00@6 15:00-23:00@0") - 5.0).abs() < 1e-6, "an early shift");
 }
-
-#[test]
-fn the_trips_of_an_outing_lie_around_it_at_any_time_of_day() {
-    for hour in [9, 12, 15, 18, 20] {
-        let trips = trips_by_hour(3, |_, rng| {
-            glimpse(6, 0) + &glimpse(hour, 19 + 3 * rng.u8(0..20)) + &glimpse(23, 0)
-        });
-        let hour = usize::from(hour);
-        let (after, later) =
-            (trips[hour..hour + 3].iter().sum::<f64>(), trips[hour + 3..].iter().sum::<f64>());
-        let share_back = after / trips.iter().sum::<f64>();
-        assert!(later < 0.05 * after && (0.35..0.65).contains(&share_back), "{hour}: {trips:?}");
-    }
-}
