@@ -213,7 +213,9 @@ impl Traits {
             // A home and a workplace are each found from many days.
             is_of_pair: is_in_district
                 && inference.view != View::Routine
-                && labels.is_one_place_twice().is_some(),
+                && labels.is_one_place_twice().is_some()
+                // One home has a zone's residents, who are all seen, and the next its neighbours, who are missed most.
+                || is_in_zone && labels.places().any(|(key, _)| key.is_home()),
             is_of_group: is_of_movement && origin.keys.iter().copied().any(is_group),
             has_short_trips: kind == Kind::Trips
                 && labels.of(Dimension::DistanceBand).is_none()

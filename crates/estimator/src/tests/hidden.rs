@@ -119,3 +119,17 @@ fn a_reader_of_some_places_gets_no_total_of_all() {
     operator.sees_some_places_only = true;
     assert!(Estimator::new(&operator).unwrap().estimate(&Request::new(&STAYS)).unwrap().is_none());
 }
+
+/// These are the people seen in a simulated town centre. The first home has its residents, and the second truly has more people.
+#[test]
+fn the_home_of_a_zones_residents_is_no_clear_leader_by_being_seen_better() {
+    let contenders = |of_first: f64| {
+        let keys = [(D::District, &["LU1", "LU2"][..]), (D::Zone, &["Centre"])];
+        let release = Release::new("zone_visitors", "2026-10", "1-7")
+            .with(&keys, &[], |row| if row[0] == "LU1" { of_first } else { 10_200.0 });
+        let request =
+            Request::new(&crate::measure::PEOPLE).only(D::Zone, ["Centre"]).by(D::District);
+        crate::finding::peak(&Operator::of([release]).all(&request)).unwrap().contenders.len()
+    };
+    assert_eq!([contenders(15_100.0), contenders(30_000.0)], [2, 1]);
+}

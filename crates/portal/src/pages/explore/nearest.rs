@@ -13,7 +13,12 @@ use super::tables::Tables;
 use super::wish::{Condition, Wish, family_of};
 use crate::brief::{Axis, View};
 
-const STAND_INS: [&Measure; 4] = [&DAILY_VISITORS, &VISITORS, &PRESENT, &PEOPLE];
+pub const STAND_INS: [&Measure; 4] = [&DAILY_VISITORS, &VISITORS, &PRESENT, &PEOPLE];
+
+/// People stand in for people, but kilometres do not for trips.
+pub fn is_of_people(measure: &Measure) -> bool {
+    ["footfall", "everybody"].contains(&family_of(measure).name)
+}
 
 /// How much of a view is hidden, or is a sum that lacks hidden parts. A long list of names always lacks its smallest, which
 /// counts only if it has none.
@@ -83,12 +88,10 @@ fn coarser(tables: &Tables<'_, '_>, wish: &Wish) -> Vec<Wish> {
         wishes.push(by_part_of_day.clone());
     }
     let larger = with_larger_subjects(tables, wish);
-    // People stand in for people, but kilometres do not for trips.
-    let is_of_people = ["footfall", "everybody"].contains(&family_of(wish.measure).name);
     let related = |wish: &Wish| {
         wish.and_related()
             .into_iter()
-            .filter(|other| is_of_people && STAND_INS.contains(&other.measure))
+            .filter(|other| is_of_people(wish.measure) && STAND_INS.contains(&other.measure))
     };
     let mut all = wishes.clone();
     all.extend(wishes.iter().flat_map(related));
@@ -96,7 +99,8 @@ fn coarser(tables: &Tables<'_, '_>, wish: &Wish) -> Vec<Wish> {
     all
 }
 
-fn with_larger_subjects(tables: &Tables<'_, '_>, wish: &Wish) -> Option<Wish> {
+/// The same of what its subjects lie in, such as the district of a town centre.
+pub fn with_larger_subjects(tables: &Tables<'_, '_>, wish: &Wish) -> Option<Wish> {
     let anchors = wish
         .subjects
         .iter()

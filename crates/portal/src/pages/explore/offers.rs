@@ -10,6 +10,7 @@ use serde::Serialize;
 use serde_json::{Value, json};
 
 use super::fit::{Fitted, first_answered};
+use super::nearest::{STAND_INS, is_of_people};
 use super::question::Question;
 use super::tables::{Tables, direction_of};
 use super::wish::form_name;
@@ -28,6 +29,8 @@ struct Breakdown {
     /// The related measure that has it, if the chosen one does not.
     measure: Option<&'static str>,
     is_priced: bool,
+    /// Whether only the place around the subject has it, which is then shown as the nearest.
+    is_of_larger: bool,
 }
 
 /// A key to which the view can be confined.
@@ -186,6 +189,8 @@ fn axes(wish: &Wish) -> impl Iterator<Item = Axis> {
 fn breakdowns_after(tables: &Tables<'_, '_>, wish: &Wish, may_ask: bool) -> Result<Vec<Breakdown>> {
     let (mut offered, has_weeks) =
         (Vec::new(), !whole_weeks(&days_of(tables, wish.measure)).is_empty());
+    let larger =
+        super::nearest::with_larger_subjects(tables, wish).filter(|_| is_of_people(wish.measure));
     for axis in axes(wish).filter(|axis| *axis != Axis::Week || has_weeks) {
         let longer = wish.by(axis);
         let found = first_answered(tables, longer.and_related().into_iter())?
@@ -195,11 +200,20 @@ fn breakdowns_after(tables: &Tables<'_, '_>, wish: &Wish, may_ask: bool) -> Resu
             && axis.key().is_some()
             && Question::of(tables.shelf, &longer).is_some();
         let measure = found.filter(|name| *name != wish.measure.name);
-        offered.extend((found.is_some() || is_priced).then(|| Breakdown {
+        let of_larger = larger
+            .iter()
+            .flat_map(|larger| larger.by(axis).and_related())
+            .filter(|other| STAND_INS.contains(&other.measure));
+        let is_of_larger = found.is_none()
+            && !is_priced
+            && !axis.is_of_names()
+            && first_answered(tables, of_larger)?.is_some();
+        offered.extend((found.is_some() || is_priced || is_of_larger).then(|| Breakdown {
             code: axis.name(),
             word: word_of(wish, axis),
             measure,
             is_priced,
+            is_of_larger,
         }));
     }
     Ok(offered)

@@ -249,6 +249,7 @@ fn add_findings(panel: &mut Panel) {
         let is_clear = peak.contenders.len() == 1 && !["day", "weekday"].contains(&panel.by);
         series.peak = json!({
             "top": rows[peak.top], "is_clear": is_clear, "rivals": peak.contenders.len().saturating_sub(1),
+            "rival": peak.contenders.iter().find(|position| **position != peak.top).map(|position| rows[*position]),
             "standout": finding::standout(&estimates).map(|position| rows[position]),
         });
     }
