@@ -60,7 +60,8 @@ export const questions = {
     await demo.picture("prices", page.locator(".aside"));
     await offer.getByRole("radio").check();
     await press(page, "Ask at this price");
-    const rows = (await answerOf(page)).filter(it => Number(it.people)), residents = demo.truthFile("residents.csv").map(Object.values);
+    // Prepaid customers have a row without a district.
+    const rows = (await answerOf(page)).filter(it => it.district && Number(it.people)), residents = demo.truthFile("residents.csv").map(Object.values);
     assert(Math.abs(100 * rows.length / 7 - expected) <= 20, `${rows.length} of 7 districts, but ${expected} % were expected`);
     for (const { district, people, people_lo, people_hi } of rows) {
       const own = residents.filter(([sector, gender, age]) => sector.startsWith(district) && gender === "F" && ["18-24", "25-34"].includes(age));

@@ -105,7 +105,7 @@ export const questions = {
       await press(page, "Show", "main");
       const slides = unzipped((await download(page, /^PowerPoint.*LU3/)).buffer), cover = slides["ppt/slides/slide1.xml"].toString();
       assert(slides["ppt/media/logo.png"] && cover.includes("Town Insight &amp; Co") && cover.includes(`Release footfall-${month}`));
-      const [value, lo, hi] = cover.replaceAll(",", "").match(/: (\d+)\S* \((\d+) to (\d+)\)/).slice(1).map(Number);
+      const [value, lo, hi] = slides["ppt/slides/slide2.xml"].toString().replaceAll(",", "").match(/average day: (\d+)\S* \((\d+) to (\d+)\)/).slice(1).map(Number);
       const [real] = demo.truth("footfall", "district", "average_day", { present_in: "LU3" }, month === "2026-09" ? "operator-september" : "operator");
       demo.holds({ value, lo, hi }, real.adults);
     }

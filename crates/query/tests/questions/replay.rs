@@ -439,7 +439,8 @@ fn no_person_pays_more_for_an_event_than_is_charged() {
     let Worlds { whole, policy, .. } = &*WORLDS;
     let codes =
         Codes::new(&whole.geography, &whole.sites, &policy.coverage).for_questions(whole.period);
-    let count = Budget { rho: "0.02".parse().unwrap(), delta: "1e-12".parse().unwrap() };
+    // At a higher price most tables keep the noise of the floor, and the hours alone would count.
+    let count = Budget { rho: "0.0001".parse().unwrap(), delta: "1e-12".parse().unwrap() };
     let terms = Terms { count, floor: policy.floor, policy_hash: "", has_profile: true };
     // With one day nothing cancels, so the person who is everywhere is in every table.
     let shares = [1, 2].map(|days| {

@@ -190,8 +190,11 @@ pub fn presets_open_in_the_explorer(browser: &mut Browser<'_>, address: &str) ->
     for links in between(&page, "<p class=\"save\">", "</p>") {
         let links: Vec<String> = between(links, "href=\"", "\"").map(unescaped).collect();
         let [explorer, .., file] = &links[..] else { continue };
+        if !explorer.starts_with("/explore?") {
+            continue;
+        }
         let preset = figures(browser, file);
-        if explorer.starts_with("/explore?") && !preset.is_empty() {
+        if !preset.is_empty() {
             let explored = figures(browser, &format!("{explorer}&csv=view"));
             for figure in preset.iter().take(3) {
                 assert!(
