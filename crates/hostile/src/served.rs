@@ -95,6 +95,8 @@ impl Served {
                 line.split(|it: char| !it.is_ascii_digit()).filter_map(|it| it.parse::<u16>().ok());
             ports.extend(port.filter(|it| *it > 1_024).take(1));
         }
+        // The portal is announced with the port of HTTP.
+        ports.dedup();
         // Whatever it says from now on is read, so that it never waits for us.
         std::thread::spawn(move || said.for_each(drop));
         let [postgres, flight, http] =
