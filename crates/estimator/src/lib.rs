@@ -28,6 +28,7 @@ mod sheet;
 #[cfg(test)]
 mod tests;
 pub mod tidy;
+pub mod unknown_age;
 pub mod weights;
 
 pub use self::calendar::measured_days;

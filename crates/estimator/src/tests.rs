@@ -6,3 +6,4 @@ mod one_number;
 mod operator;
 mod requests;
 mod totals_and_rates;
+mod unknown_age;

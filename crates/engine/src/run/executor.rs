@@ -351,6 +351,9 @@ impl Executor<'_> {
         if let Some(grid) = &mut grid {
             grid.note_outages(&sheet);
         }
+        if released.plan.properties().is_base_of_weights {
+            estimator::unknown_age::record(&released.plan.codes, &sheet, manifest);
+        }
         manifest.note_missing(&sheet);
         manifest.synthetic = self.synthetic;
         if let Some(question) = &mut manifest.question {

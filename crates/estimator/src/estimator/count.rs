@@ -110,7 +110,7 @@ impl<'published> Estimator<'published> {
         let Some(division) = Division::of(request, layout) else {
             let mut cells = self.read(layout, &filters, request.measure.unit)?;
             if !request.is_of_known_ages {
-                self.add_residents_without_age(layout, &mut cells)?;
+                self.add_residents_without_age(layout, &mut cells);
             }
             return Ok(cells);
         };

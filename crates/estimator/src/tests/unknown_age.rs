@@ -1,0 +1,92 @@
+//! Residents whose age is unknown, for the operator and for a partner of some places.
+
+use std::collections::BTreeMap;
+
+use publication::customers::{CustomerKind, Standing};
+use publication::dimension::{Codes, Dimension as D};
+use publication::{QualityRecord, Share};
+use reference::{Geography, SiteList};
+
+use super::operator::{DISTRICTS, Operator, Release};
+use crate::measure::{RESIDENTS, VISITS};
+use crate::{Form, Request, unknown_age};
+
+struct District {
+    in_tables: f64,
+    without_age: f64,
+    is_named: bool,
+}
+
+/// About half of the districts have any number of customers without an age, and the others a tenth more than their tables.
+fn districts(seed: u64) -> BTreeMap<&'static str, District> {
+    let mut random = fastrand::Rng::with_seed(seed);
+    let mut district = || {
+        let (in_tables, is_named) = (f64::from(random.u32(1_000..9_000)), random.bool());
+        let without_age =
+            if is_named { f64::from(random.u32(400..9_000)) } else { in_tables / 10.0 };
+        District { in_tables, without_age, is_named }
+    };
+    DISTRICTS.map(|code| (code, district())).into()
+}
+
+fn residents(districts: &BTreeMap<&'static str, District>) -> Release {
+    let in_tables: f64 = districts.values().map(|district| district.in_tables).sum();
+    let all = in_tables + districts.values().map(|district| district.without_age).sum::<f64>();
+    let mut release = Release::new("residents", "2026-10", "1-7")
+        .with(&[(D::District, &DISTRICTS)], &[], |home| districts[&*home[0]].in_tables)
+        .with(&[(D::Area, &["LU"])], &[], |_| in_tables);
+    let mut shares = BTreeMap::<String, f64>::new();
+    for (code, district) in districts {
+        let kind = CustomerKind::new(Standing::AtAddress, false);
+        *shares.entry(kind.rows(district.is_named.then_some(code))).or_default() +=
+            district.without_age / all;
+    }
+    release.manifest.quality.extend(shares.into_iter().map(|(rows, value)| QualityRecord {
+        rows,
+        coverage: Some(Share { value, lo: value, hi: value }),
+        ..QualityRecord::default()
+    }));
+    let by_district = districts.iter().map(|(code, district)| (*code, district.in_tables));
+    let published = [(D::District, by_district.collect()), (D::Area, [("LU", in_tables)].into())];
+    let codes = Codes::new(Geography::built_in(), SiteList::built_in(), &["LU".to_owned()]);
+    unknown_age::record_of_places(&codes, &published.into(), &mut release.manifest);
+    release
+}
+
+#[test]
+fn every_reader_gets_all_customers_of_a_place_wherever_those_of_unknown_age_live() {
+    for (seed, sees_some_places_only) in (0..20).flat_map(|seed| [(seed, false), (seed, true)]) {
+        let districts = districts(seed);
+        let operator = Operator { releases: vec![residents(&districts)], sees_some_places_only };
+        let customers = |district: &District| district.in_tables + district.without_age;
+        let of_area = (D::Area, "LU", districts.values().map(customers).sum());
+        let each =
+            districts.iter().map(|(code, district)| (D::District, *code, customers(district)));
+        for (level, code, truth) in each.chain([of_area]) {
+            let found =
+                operator.one(&Request::new(&RESIDENTS).only(level, [code])).value().unwrap();
+            assert!(
+                (found / truth - 1.0).abs() < 0.002,
+                "seed {seed}, {code}: {found} for {truth}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_rate_is_of_the_residents_whom_its_release_could_count() {
+    let districts = districts(1);
+    let District { in_tables, without_age, .. } = districts["LU1"];
+    for (has_ages, expected) in [(false, in_tables + without_age), (true, in_tables)] {
+        let mut footfall = Release::footfall("2026-10", "1-7", |_, _| 4_000.0);
+        if has_ages {
+            footfall.manifest.codes_hash.insert(D::AgeBand.name().to_owned(), String::new());
+        }
+        let operator = Operator::of([footfall, residents(&districts)]);
+        let visits = Request::new(&VISITS).only(D::PresentIn, ["LU1"]);
+        let [rate, visits] = [visits.clone().in_form(Form::PerResident), visits]
+            .map(|request| operator.one(&request).value().unwrap());
+        let residents = 100.0 * visits / rate;
+        assert!((residents / expected - 1.0).abs() < 0.002, "{has_ages}: {residents}");
+    }
+}
