@@ -5,6 +5,8 @@
 //! (2) A cell's weight is adults over customers among the homes that its people come from: those that it names, else
 //! those around its places (`ways`). (3) Where finer tables publish a cell's people by home, gender or age band, that mix
 //! replaces the assumed one. (4) Each measure of the cell is multiplied by the weight.
+//! (5) A place's residents are those of its census even where the operator serves only some of its towns. Nobody knows what
+//! the people of the other towns do, so all other figures of such a place are lower bounds.
 //! Guarantee: post-processing of released numbers and public facts: it costs nothing and has the same guarantee.
 //! Source: privacy model §11; products §6.
 
@@ -43,6 +45,10 @@ const MIX_ERROR: f64 = 0.25;
 /// Where levels cut across each other, the customers of sectors meet a published place only to within this share.
 const FIT_ERROR: f64 = 0.1;
 
+/// A place's figures are lower bounds if it has more than so many unserved adults for each served one. Fewer are within
+/// the error of any weight.
+const UNSERVED_MAX: f64 = 0.05;
+
 /// A SIM without an event on so many days is not in use.
 const DAYS_TO_TELL_DORMANT: usize = 5;
 
@@ -73,6 +79,8 @@ struct Weight {
     guess_error: f64,
     /// The counted customers of its place, genders and ages.
     customers: f64,
+    /// The adults of its places for whom no customer stands, for each one for whom one does.
+    unserved: f64,
 }
 
 /// The published rows of one table by their positions, each with its weight if it has one.
@@ -216,7 +224,11 @@ impl Weigher {
                 let mixes = mixes.iter().filter(|_| !scope.properties.is_base_of_weights);
                 let tilt: f64 = mixes.map(|mix| mix.factor(row)).product();
                 let most = f64::from(W_MAX);
-                let value = weight.value * tilt * if is_housed { 1.0 } else { housed };
+                let mut value = weight.value * tilt * if is_housed { 1.0 } else { housed };
+                let mut unserved = if scope.inherits_mixes { weight.unserved } else { 0.0 };
+                if scope.properties.is_base_of_weights && value * (1.0 + unserved) <= most {
+                    (value, unserved) = (value * (1.0 + unserved), 0.0);
+                }
                 let guess_error = if scope.inherits_mixes { weight.guess_error } else { 0.0 };
                 let of_unknown_age =
                     f64::from(may_lean) * of_ages.map_or(1.0, |mix| mix.hidden_share(row));
@@ -226,7 +238,11 @@ impl Weigher {
                     (error * weight.spread).hypot(guess_error).hypot(age_error * of_unknown_age),
                 ];
                 let mut weighted = WeightedRow::of((sheet, row), own, by.clone(), scope.floor);
-                if let Some(adults) = work.adults_at_home(row, is_framed) {
+                if unserved > UNSERVED_MAX {
+                    for [_, high] in &mut weighted.ranges {
+                        *high = None;
+                    }
+                } else if let Some(adults) = work.adults_at_home(row, is_framed) {
                     weighted.limit_range(adults);
                 }
                 rows.insert(*at, weighted);
@@ -267,8 +283,8 @@ fn named(dimensions: impl Iterator<Item = Dimension>) -> String {
 struct Places<'scope> {
     sectors: BTreeMap<Dimension, BTreeMap<&'scope str, Vec<usize>>>,
     numbers: BTreeMap<Option<(Dimension, Vec<&'scope str>)>, usize>,
-    /// An origin and a destination with the same sectors are one place.
-    by_sectors: BTreeMap<Vec<usize>, usize>,
+    /// An origin and a destination with the same served and unserved sectors are one place.
+    by_sectors: BTreeMap<[Vec<usize>; 2], usize>,
     all: Vec<Place>,
 }
 
@@ -299,17 +315,22 @@ impl<'scope> Work<'scope> {
                     homes.place(labels.iter().filter_map(|it| known.get(it)).flatten().copied())
                 }
             };
-            *by_sectors.entry(place.sectors.clone()).or_insert_with(|| {
-                all.push(place);
-                all.len() - 1
-            })
+            *by_sectors
+                .entry([place.sectors.clone(), place.unserved_sectors.clone()])
+                .or_insert_with(|| {
+                    all.push(place);
+                    all.len() - 1
+                })
         })
     }
 
     /// The number of the smallest place that a cell names in a role.
     fn named(&mut self, cell: &Cell<'scope>, role: Role) -> Option<usize> {
         let own: Vec<usize> = cell.places(role).map(|it| self.place(Some(it))).collect();
-        own.into_iter().min_by_key(|it| self.places.all[*it].sectors.len())
+        own.into_iter().min_by_key(|number| {
+            let place = &self.places.all[*number];
+            [place.sectors.len(), place.unserved_sectors.len()]
+        })
     }
 
     /// The adults of the homes, genders and ages that a row's people can have; none if they may live outside the census.
@@ -338,6 +359,10 @@ impl<'scope> Work<'scope> {
         let base = home.or(at).or(from).or(to).unwrap_or_else(|| self.place(None));
         let (group, noise) = self.places.all[base].weight(cell.groups())?;
         let own = self.places.all[base].mass;
+        // People of a served home are all represented, wherever they go. A cell without a place is about the served ones.
+        let places = if home.is_some() { [home, None, None] } else { [at, from, to] };
+        let places = places.into_iter().flatten().map(|place| &self.places.all[place]);
+        let unserved = places.map(|place| place.unserved(cell.groups())).fold(0.0, f64::max);
         if self.scope.properties.is_base_of_weights
             && let Some(people) = row.people.map(Ratio::from)
         {
@@ -352,6 +377,7 @@ impl<'scope> Work<'scope> {
                     spread: own.spread(),
                     guess_error: 0.0,
                     customers,
+                    unserved,
                 });
             }
         }
@@ -376,6 +402,7 @@ impl<'scope> Work<'scope> {
             spread: mass.spread(),
             guess_error: self.places.all[base].guess_error,
             customers: self.places.all[base].customers(cell.groups()),
+            unserved,
         };
         if self.sheet.allowance.is_some_and(publication::Allowance::needs_consent) {
             return Some(self.weigher.consent.raise(weight, cell.only(Dimension::AgeBand)));
@@ -398,6 +425,7 @@ impl<'scope> Work<'scope> {
                 spread: 0.0,
                 guess_error: 0.0,
                 customers: place.customers(groups),
+                unserved: 0.0,
             };
             let Weight { value, customers, .. } =
                 if needs_consent { self.weigher.consent.raise(weight, Some(band)) } else { weight };

@@ -6,6 +6,8 @@
 //!
 //! A census omits zones where nobody lives, so an omitted sector has no customers unless a published cell shows some.
 //! In an authority that the census covers, their adults are among those of its other zones. Elsewhere they have no weight.
+//!
+//! Adults for whom no customer stands, as in a town that the operator does not serve, are kept apart as *unserved*.
 
 use std::collections::BTreeMap;
 use std::ops::{Add, AddAssign, Mul};
@@ -71,6 +73,8 @@ pub(super) struct Homes {
     pub all: Vec<Option<Home>>,
     /// The residents of each sector, whether or not the census has it.
     residents: Vec<f64>,
+    /// The unserved adults of each sector that has any.
+    unserved: BTreeMap<usize, ByGroup>,
 }
 
 /// Some sectors together.
@@ -80,6 +84,9 @@ pub(super) struct Place {
     pub mass: Mass,
     /// The share by which its weight may be off because its districts have no figure of their own.
     pub guess_error: f64,
+    /// Those that have unserved adults, ascending.
+    pub unserved_sectors: Vec<usize>,
+    unserved: ByGroup,
     sum: Home,
 }
 
@@ -117,6 +124,7 @@ impl Homes {
         let mut homes = Self {
             all: totals.iter().enumerate().map(home).collect(),
             residents: totals.iter().map(|total| total.map_or(0.0, |(people, _)| people)).collect(),
+            unserved: BTreeMap::new(),
         };
         for _ in 0..ROUNDS {
             tables.iter().rev().for_each(|it| homes.rake(codes, it));
@@ -169,10 +177,11 @@ impl Homes {
 
     /// Gives the adults of each group of each zone to its customers.
     fn spread(&mut self, census: &Census) {
+        let everybody = self.place(0..self.all.len()).sum.customers.map(|group| group.max(TRACE));
         for zone in &census.zones {
             let is_known = |at: usize| self.all.get(at).is_some_and(Option::is_some);
-            let known = zone.sectors.iter().copied();
-            let known: Vec<(usize, f64)> = known.filter(|it| is_known(it.0)).collect();
+            let (known, unknown): (Vec<_>, Vec<_>) =
+                zone.sectors.iter().copied().partition(|(sector, _)| is_known(*sector));
             let covered: f64 = known.iter().map(|it| it.1).sum();
             for &(gender, band, people) in &zone.groups {
                 let own = of_census(gender, band);
@@ -183,11 +192,24 @@ impl Homes {
                         home.adults[at] += weight * home.customers[at];
                     }
                 }
+                // Where the census does not tell groups apart, they are mixed as among all customers.
+                for (sector, share) in &unknown {
+                    let unserved = self.unserved.entry(*sector).or_insert([0.0; GROUPS]);
+                    for at in (0..GROUPS).filter(|group| own[*group]) {
+                        unserved[at] += people * share * everybody[at] / sum(&everybody, own);
+                    }
+                }
             }
         }
         let most = f64::from(W_MAX);
-        for home in self.all.iter_mut().flatten() {
-            for (adults, customers) in home.adults.iter_mut().zip(home.customers) {
+        for (sector, home) in self.all.iter_mut().enumerate() {
+            let Some(home) = home else { continue };
+            for (at, (adults, customers)) in home.adults.iter_mut().zip(home.customers).enumerate()
+            {
+                if *adults > customers * most {
+                    self.unserved.entry(sector).or_insert([0.0; GROUPS])[at] +=
+                        *adults - customers * most;
+                }
                 *adults = adults.max(customers / most).min(customers * most);
             }
         }
@@ -200,9 +222,17 @@ impl Homes {
     /// These sectors together.
     pub fn place(&self, sectors: impl Iterator<Item = usize>) -> Place {
         let is_known = |at: &usize| self.all.get(*at).is_some_and(Option::is_some);
-        let mut sectors: Vec<usize> = sectors.filter(is_known).collect();
+        let mut sectors: Vec<usize> = sectors.collect();
         sectors.sort_unstable();
         sectors.dedup();
+        let (mut unserved_sectors, mut unserved) = (Vec::new(), [0.0; GROUPS]);
+        for sector in &sectors {
+            if let Some(adults) = self.unserved.get(sector) {
+                unserved_sectors.push(*sector);
+                unserved = std::array::from_fn(|at| unserved[at] + adults[at]);
+            }
+        }
+        sectors.retain(is_known);
         let (mut sum, mut mass) = (Home::default(), Mass::default());
         for home in sectors.iter().filter_map(|it| self.all[*it].as_ref()) {
             for at in 0..GROUPS {
@@ -217,6 +247,8 @@ impl Homes {
             guess_error: self.guess_error(&sectors) / mass.customers.max(1.0),
             sectors,
             mass,
+            unserved_sectors,
+            unserved,
             sum,
         }
     }
@@ -266,6 +298,11 @@ impl Place {
     /// The customers of some groups.
     pub fn customers(&self, groups: Groups) -> f64 {
         sum(&self.sum.customers, groups)
+    }
+
+    /// Its unserved adults of some groups, for each one for whom a customer stands.
+    pub fn unserved(&self, groups: Groups) -> f64 {
+        sum(&self.unserved, groups) / sum(&self.sum.adults, groups).max(1.0)
     }
 
     /// The weight of some groups of its residents, and half of its 95 % interval as a share of it.

@@ -39,6 +39,7 @@ pub struct Scope<'plan> {
     pub is_question: bool,
     /// Whether one label may stand for several.
     pub merges_labels: bool,
-    /// Whether the parts of a cell take its mix of ages, genders and homes. Earlier answers keep their weights without.
+    /// Whether the parts of a cell take its mix of ages, genders and homes, and its place's unserved adults are allowed for.
+    /// Earlier answers keep their weights without.
     pub inherits_mixes: bool,
 }

@@ -173,7 +173,14 @@ mod tests {
             rows: vec![(
                 position,
                 &rows[position],
-                Some(Weight { value, noise: 0.0, spread: 0.0, guess_error: 0.0, customers }),
+                Some(Weight {
+                    value,
+                    noise: 0.0,
+                    spread: 0.0,
+                    guess_error: 0.0,
+                    customers,
+                    unserved: 0.0,
+                }),
             )],
         };
         let tables = [table(0, 3.0, 8_000.0), table(1, 2.0, 6_000.0)];

@@ -140,3 +140,38 @@ fn one_town_weighs_as_much_as_its_own_census_whatever_else_the_census_has() {
         assert!((adults - 120_000.0).abs() < 50.0, "{at}: {adults}");
     }
 }
+
+#[test]
+fn a_region_with_unserved_towns_has_the_residents_of_its_census_and_lower_bounds_of_all_else() {
+    let land: std::sync::Arc<Geography> =
+        Geography::of_system(Levels::new(System::Census, []), &tree(5)).unwrap().into();
+    let codes = Codes::new(&land, SiteList::built_in(), &[]);
+    let plan = |product: &str, view| PrivatePlan {
+        subject: product.into(),
+        view,
+        codes: codes.clone(),
+        ..plan()
+    };
+    let mut census = Population::default();
+    census.groups.extend(land.sectors.iter().map(|it| ((it.code.clone(), None, None), 2_000)));
+    let keys = [Dimension::Lad, Dimension::Region];
+    let [towns, regions] = keys.map(|key| codes.list(key).labels());
+    for served in 1..=towns.len() {
+        let customers = 20_000 * i64::try_from(served).unwrap();
+        let mut rows = vec![row("region", &[ALL, &regions[0]], Some(customers))];
+        rows.extend(towns[..served].iter().map(|town| row("lad", &[town, ALL], Some(20_000))));
+        let cells = sheet(&keys, rows);
+        let mut weigher = Weigher::new(&codes, &cells, &manifest(0.0), &census.census(&land));
+        weigher.inherits_mixes = true;
+
+        let residents = weigher.weigh(&plan("residents", View::Subscriber), &cells).rows;
+        let adults = [0, 1].map(|row| residents[&row].people.unwrap().value);
+        assert_eq!(adults, [480_000, 120_000], "{served} towns");
+        assert!(residents.values().all(|row| row.ranges[0][1].is_some()));
+
+        let audience = weigher.weigh(&plan("web_audience", View::Visit), &cells).rows;
+        assert_eq!(audience[&0].people.unwrap().value, 6 * customers);
+        let has_upper_end = [0, 1].map(|row| audience[&row].ranges[0][1].is_some());
+        assert_eq!(has_upper_end, [served == towns.len(), true], "{served} towns");
+    }
+}
