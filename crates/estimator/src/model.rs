@@ -228,7 +228,7 @@ impl Model {
             self.method_3.as_deref().filter(|_| origin.release.method.get() == 3).unwrap_or(self);
         let quantity = match Traits::of(origin, cell) {
             Some(traits) => model.on_basis(origin, traits, measured, origin.noise(cell)),
-            None => night_homes::with_error(self.as_released(origin, cell, measured), origin, cell),
+            None => night_homes::corrected(self.as_released(origin, cell, measured), origin, cell),
         };
         Some(with_error_of_weights(quantity, origin, cell))
     }

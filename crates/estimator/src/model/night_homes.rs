@@ -1,8 +1,9 @@
-//! The error of counting customers without an address where they spend their nights.
+//! The correction and the error of counting customers without an address where they spend their nights.
 //!
 //! It concerns counts of resident customers alone: their population figures are held to the census in each place.
 //! Example: three quarters of a district's 2,000 customers are at night homes, after 30 days. Masts may have moved about
-//! 2,000 × 0.75 × 0.22 = 330 across its border, and 2,000 × 0.75 × (0.04 + 0.3 / 30) = 75 may have shown no home.
+//! 2,000 × 0.75 × 0.22 = 330 across its border, and up to 2,000 × 0.75 × (0.04 + 0.3 / 30) = 75 have shown no home.
+//! Those cannot be told from outsiders, so half of them are added: the estimate is 2,038.
 //! The constants were chosen on the rehearsal with `--abroad` in postcodes.
 
 use publication::customers::{CustomerKind, Standing};
@@ -27,7 +28,7 @@ const fn misplaced(level: Level) -> f64 {
     }
 }
 
-pub(super) fn with_error(quantity: Quantity, origin: &Origin<'_>, cell: &Cell) -> Quantity {
+pub(super) fn corrected(quantity: Quantity, origin: &Origin<'_>, cell: &Cell) -> Quantity {
     let Some(days) = origin.release.days_of_night_homes().filter(|_| cell.weight.is_none()) else {
         return quantity;
     };
@@ -42,10 +43,11 @@ pub(super) fn with_error(quantity: Quantity, origin: &Origin<'_>, cell: &Cell) -
     let share = records.filter_map(|record| Some(record.coverage?.value)).sum::<f64>().min(1.0);
     let not_found =
         NEVER_FOUND + NOT_FOUND_IN_A_DAY / f64::from(u8::try_from(days.max(1)).unwrap_or(u8::MAX));
-    let (cause, missing) = (Source::named("night homes"), quantity.value() * share * not_found);
+    let (cause, added) = (Source::named("night homes"), share * not_found / 2.0);
+    let error = quantity.value() * added;
     let of_place =
         origin.keys.iter().filter_map(|key| key.level()).map(misplaced).fold(0.0, f64::max);
-    quantity.with_error(cause, 0.0, missing).with_factor_error(
+    quantity.times(1.0 + added).with_error(cause, error, error).with_factor_error(
         origin.source(cause.of("place"), cell, |key| key.level().is_some()),
         share * of_place,
     )
