@@ -99,10 +99,10 @@ pub fn files_without(
     for name in listed.clone().filter(|it| it.starts_with("evidence.")) {
         made.push(read((name, Kind::Evidence))?);
     }
-    for name in listed
-        .clone()
-        .filter(|it| [Grid::FILE, ReleasePools::FILE, BaselineDays::FILE, "report.js"].contains(it))
-    {
+    for name in listed.clone().filter(|it| {
+        [Grid::FILE, ReleasePools::FILE, BaselineDays::FILE, publication::REPORT_SCRIPT]
+            .contains(it)
+    }) {
         made.push(read((name, Kind::Manifest))?);
     }
     let proofs = listed.chain(["manifest.json"]).map(|it| format!("{it}.tlog-proof"));

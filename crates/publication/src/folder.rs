@@ -10,6 +10,10 @@ use crate::metrics::Metrics;
 use crate::range::Allowance;
 use crate::sheet::Sheet;
 
+/// The file with the script of a day's `report.html`, which the days of a series share.
+#[doc(hidden)]
+pub const REPORT_SCRIPT: &str = "report.js";
+
 /// A published release, as anybody can read it.
 #[derive(Clone, Debug)]
 pub struct Publication {

@@ -50,6 +50,8 @@ mod word;
 
 pub use estimate::{Estimate, Ratio};
 pub use folder::Publication;
+#[doc(hidden)]
+pub use folder::REPORT_SCRIPT;
 pub use inference::{Calibration, Density, Inference};
 #[doc(hidden)]
 pub use locale::{clock_note, locale_entries};

@@ -8,6 +8,7 @@ use axum::Router;
 use axum::extract::{Request, State};
 use axum::middleware::{Next, from_fn_with_state};
 use axum::response::{Html, IntoResponse, Response};
+use publication::REPORT_SCRIPT;
 use tower_http::services::{ServeDir, ServeFile};
 
 use crate::headers;
@@ -34,8 +35,8 @@ fn page_with_script(releases: &Path, path: &str) -> Option<String> {
         .strip_suffix("/report.html")
         .filter(|id| !id.contains(['/', '.']))?;
     let read = |name: &str| std::fs::read_to_string(releases.join(id).join(name)).ok();
-    let script = format!("<script>{}", read("report.js")?);
-    Some(read("report.html")?.replacen("<script src=\"report.js\">", &script, 1))
+    let script = format!("<script>{}", read(REPORT_SCRIPT)?);
+    Some(read("report.html")?.replacen(&format!("<script src=\"{REPORT_SCRIPT}\">"), &script, 1))
 }
 
 impl Pages {

@@ -12,7 +12,7 @@ pub struct ScriptApart<'page> {
 
 impl<'page> ScriptApart<'page> {
     /// The name under which the page looks for its script.
-    pub const FILE: &'static str = "report.js";
+    pub const FILE: &'static str = publication::REPORT_SCRIPT;
 
     /// Splits what [`super::render`] gave; none if it has no script. Texts of the data are escaped, so they hold no tag.
     #[must_use]
