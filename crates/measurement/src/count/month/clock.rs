@@ -145,15 +145,45 @@ impl Clock {
 
     /// The step from `first` to `last` at which a coin lets an errand begin.
     pub fn departure(&self, errand: Errand, [first, last]: [usize; 2], coin: u64) -> usize {
-        let [to_work, from_work, from_home, other] = &self.departures;
-        let before = match errand {
-            Errand::ToWork => to_work,
-            Errand::FromWork => from_work,
-            Errand::FromHome => from_home,
-            Errand::Other => other,
-        };
+        let before = self.weights_before(errand);
         let Some(own @ [least, .., most]) = before.get(first..=last + 1) else { return first };
         let drawn = u64::from(*least) + coin % u64::from(most - least);
         first + own.partition_point(|it| u64::from(*it) <= drawn) - 1
     }
+
+    /// How often an errand begins from the step `first` to `last`.
+    pub fn weight(&self, errand: Errand, [first, last]: [usize; 2]) -> u32 {
+        let before = self.weights_before(errand);
+        before.get(last + 1).map_or(0, |through_last| through_last - before[first])
+    }
+
+    fn weights_before(&self, errand: Errand) -> &[u32] {
+        let [to_work, from_work, from_home, other] = &self.departures;
+        match errand {
+            Errand::ToWork => to_work,
+            Errand::FromWork => from_work,
+            Errand::FromHome => from_home,
+            Errand::Other => other,
+        }
+    }
+
+    /// A bit for each local hour that some steps touch.
+    pub fn hours_of(&self, steps: [usize; 2]) -> u32 {
+        by_hour(steps).fold(0, |hours, [first, _]| hours | 1 << self.hour(first))
+    }
+
+    /// Those of some steps that no night parts from one of them, which is by day.
+    pub fn daytime_around(&self, step: usize, [first, last]: [usize; 2]) -> [usize; 2] {
+        let day = self.days(&(step..step)).start;
+        let of_day = [first.max(self.firsts[day]), step];
+        let morning = by_hour(of_day).find(|[first, _]| !self.is_night(*first));
+        [morning.map_or(step, |[first, _]| first), last.min(self.firsts[day + 1] - 1)]
+    }
+}
+
+/// The first and the last of some steps within each hour. Every day has whole hours.
+pub fn by_hour([first, last]: [usize; 2]) -> impl Iterator<Item = [usize; 2]> {
+    let length = usize::from(HOUR_STEPS);
+    (first / length..=last / length)
+        .map(move |hour| [first.max(hour * length), last.min((hour + 1) * length - 1)])
 }

@@ -3,10 +3,12 @@
 //! (1) A silent night is spent at home, and so is the night after the last day.
 //! (2) Consecutive sightings at one place are one visit, whatever lies between.
 //! (3) A brief sighting is no visit if travel leaves no time for one, or if it lies on the way. (4) The person's coin
-//! draws each departure within the silence before the next visit; at night only where a sighting suggests it (`nights`).
+//! draws each departure within the silence before the next visit; at night only where a sighting suggests it (`nights`),
+//! and that of a commute mostly at an hour that suits the person's other days (`usual_hours`).
 //! Guarantee: a visit is at a place where the person was seen. Proof: ../tally.md. Source: products §10.
 
 mod nights;
+mod usual_hours;
 
 use std::ops::Range;
 
@@ -101,10 +103,11 @@ impl Inference<'_> {
 
     /// Extends the visits of some consecutive days over all time that travel leaves.
     pub fn fill(&self, days: &Range<usize>, visits: &mut [Visit]) {
-        let early_starts = self.early_starts(visits);
+        let (early_starts, usual_hours) = (self.early_starts(visits), self.usual_hours(visits));
         for at in 1..visits.len() {
             let (from, to) = (visits[at - 1], visits[at]);
-            let way = self.way(from.place, to.place).steps.min(to.start - from.end);
+            let silence @ [_, latest] = self.silence(&from, &to);
+            let way = to.start - latest;
             let errand = match (from.place, to.place) {
                 (_, to @ Some(_)) if to == self.work() => Errand::ToWork,
                 (from @ Some(_), _) if from == self.work() => Errand::FromWork,
@@ -113,7 +116,6 @@ impl Inference<'_> {
             };
             // Masts are numbered from 0, so these coins are others than those of sectors.
             let coin = coin(self.token, !u32::try_from(from.end).unwrap_or_default());
-            let silence = [from.end, to.start - way];
             let mut left = self.clock.departure(errand, silence, coin);
             visits[at].trace_of_way = from.trace.max(to.trace);
             if self.clock.is_night(left) {
@@ -125,6 +127,9 @@ impl Inference<'_> {
                     visits[at].trace_of_way = evidence.trace(visits[at].trace_of_way);
                 }
             }
+            if !self.clock.is_night(left) {
+                left = self.at_usual_hour([&from, &to], left, &usual_hours, coin.swap_bytes());
+            }
             (visits[at - 1].end, visits[at].start) = (left, left + way);
         }
         visits.first_mut().into_iter().for_each(|it| it.start = self.clock.first(days.start));
@@ -132,6 +137,11 @@ impl Inference<'_> {
             .last_mut()
             .into_iter()
             .for_each(|it| it.end = it.end.max(self.clock.first(days.end)));
+    }
+
+    /// The first and the last step at which somebody can leave one visit and be in time for the next.
+    fn silence(&self, from: &Visit, to: &Visit) -> [usize; 2] {
+        [from.end, to.start.saturating_sub(self.way(from.place, to.place).steps).max(from.end)]
     }
 
     /// The middle hour of each night within a silence, as a visit at home.

@@ -74,3 +74,20 @@ fn nobody_travels_at_night_unless_a_sighting_suggests_it() {
     );
     assert!((by_night("5:40-14:00@6 15:00-23:00@0") - 5.0).abs() < 1e-6, "an early shift");
 }
+
+#[test]
+fn commutes_are_found_at_the_hours_of_their_own_town() {
+    // Each town is at work for eight hours, and its phones are used in a quarter of all hours from 07:00.
+    for start in [7, 9, 12] {
+        let trips = trips_by_hour(26, |is_free, rng| {
+            let mast =
+                |hour| if !is_free && (start + 1..start + 8).contains(&hour) { 6 } else { 0 };
+            let hours = (7..23).filter(|hour| ![start, start + 8].contains(hour));
+            hours.filter(|_| rng.u8(..4) == 0).map(|hour| glimpse(hour, mast(hour))).collect()
+        });
+        let around = |hour: u8| trips[usize::from(hour) - 1..=usize::from(hour) + 1].iter().sum();
+        let [there, back]: [f64; 2] = [around(start), around(start + 8)];
+        let on_time = (there + back) / trips.iter().sum::<f64>();
+        assert!(on_time > 0.9, "from {start}:00: {on_time} of {trips:?}");
+    }
+}
