@@ -38,4 +38,4 @@ pub use crate::sources::deliveries::Brings;
 #[doc(hidden)]
 pub use crate::sources::load_options::Terms;
 #[doc(hidden)]
-pub use crate::web::site_draft::draft_sites;
+pub use crate::web::site_draft::{SiteDraft, draft_sites};

@@ -92,7 +92,7 @@ impl Census {
     /// Without a row yet.
     pub fn new(land: &Geography) -> Self {
         Self {
-            forms: ZoneCodes::new(land, &Level::ALL),
+            forms: ZoneCodes::new(land, &Level::ALL).with_check_digits(),
             meant: BTreeMap::new(),
             notes: Vec::new(),
             codes: BTreeMap::new(),
@@ -311,8 +311,8 @@ fn repeated(key: Key, zone: &str) -> Error {
     let gender = key.gender.map_or("all genders", Gender::code);
     let what = format!("the census has the group {zone}, {gender}, {} more than once", key.ages);
     Error::input(Code::I33, what).allowed("one figure for each zone, year, gender and age").remedy(
-        "name the column in which these rows differ under [columns] of the mapping: `year` to use the newest, or \
-         `part` to add them up; nothing of this batch was loaded",
+        "name the column in which these rows differ under [columns] of the mapping: `gender`, `age_band`, `year` to use \
+         the newest, or `part` to add up parts of a zone; nothing of this batch was loaded",
     )
 }
 

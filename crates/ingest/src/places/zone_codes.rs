@@ -6,11 +6,15 @@ use reference::{Geography, Level};
 
 use crate::record::characters::as_name;
 
+/// Shorter codes have no check digit.
+const CHECKED_DIGITS_MIN: usize = 5;
+
 /// The codes of a geography.
 pub struct ZoneCodes {
     /// Each code that is a number with leading zeros, by that number without them; `None` where two have the same.
     padded: HashMap<String, Option<String>>,
     patterns: BTreeSet<String>,
+    drops_check_digits: bool,
 }
 
 impl ZoneCodes {
@@ -26,7 +30,12 @@ impl ZoneCodes {
                 known.take_if(|it| it != code);
             }
         }
-        Self { padded, patterns }
+        Self { padded, patterns, drops_check_digits: false }
+    }
+
+    /// The same for a statistical office's table. Elsewhere a longer number may well be a postcode.
+    pub fn with_check_digits(self) -> Self {
+        Self { drops_check_digits: true, ..self }
     }
 
     /// The code that a field means, or else its own text: `1001`, `01001.0`, `01001 Alegría` and `Alegría (01001)`
@@ -45,6 +54,16 @@ impl ZoneCodes {
             [number.to_uppercase(), number.to_lowercase()].into_iter().find(|it| is_known(it))
         {
             return code;
+        }
+        // Japan and Brazil append a check digit, which makes the code longer than any of the geography.
+        if let Some(code) = number.strip_suffix(|last: char| last.is_ascii_digit())
+            && self.drops_check_digits
+            && code.len() >= CHECKED_DIGITS_MIN
+            && code.bytes().all(|byte| byte.is_ascii_digit())
+            && self.resembles(code)
+            && self.patterns.iter().all(|pattern| pattern.len() < number.len())
+        {
+            return code.to_owned();
         }
         // A mapping joins columns with a hyphen, and without their leading zeros: `35-1` is `35001`.
         if let Some((larger, smaller)) =

@@ -15,11 +15,20 @@ use vault::instance::Instance;
 use super::site_list::{UNCATEGORISED, text};
 use super::site_lookup::{is_sensitive, plain};
 
-/// The `most` highest sites of a ranking that the newest list lacks, as CSV.
+/// A draft, and what it passed over.
+#[non_exhaustive]
+pub struct SiteDraft {
+    /// The table.
+    pub csv: String,
+    /// Domains that rank as high, but are known only for hosts that serve other sites. People may open some of them too.
+    pub doubtful: Vec<String>,
+}
+
+/// The `most` highest sites of a ranking that the newest list lacks.
 ///
 /// # Errors
 /// `I34` when the file names no site; a fault when it or the vault cannot be read.
-pub fn draft_sites(instance: &Instance, ranking: &Path, most: usize) -> Result<String> {
+pub fn draft_sites(instance: &Instance, ranking: &Path, most: usize) -> Result<SiteDraft> {
     let text = text(ranking)?;
     let ranked = ranked_domains(&text);
     if ranked.is_empty() {
@@ -46,7 +55,10 @@ pub fn draft_sites(instance: &Instance, ranking: &Path, most: usize) -> Result<S
     let vault = Vault::open(instance)?;
     let (listed, packed) = (vault.site_list(vault.list_versions().last())?, SiteList::as_packed());
     let roles = roles_for(instance.country_settings()?.abroad());
-    let mut passed_over = no_new_sites(&roles, &listed);
+    let Serving { whole_domains: mut passed_over, partly } = Serving::of(&roles, &listed);
+    // A ranking of origins has only what people open.
+    let origins = text.lines().flat_map(fields).filter(|field| field.contains("://"));
+    let opened: BTreeSet<String> = origins.filter_map(domain_in).collect();
     passed_over.extend(listed.sites.iter().flat_map(|site| domains_of(&site.domain)));
     let is_new = |domain: &&String| {
         listed.site_of(domain).is_none()
@@ -58,7 +70,16 @@ pub fn draft_sites(instance: &Instance, ranking: &Path, most: usize) -> Result<S
     table
         .write_record(["site", "name", "brand", "owner", "category", "sensitive", "hosts"])
         .map_err(fault)?;
-    for domain in ranked.iter().filter(is_new).take(most) {
+    let (mut drafted, mut doubtful) = (0, Vec::new());
+    for domain in ranked.iter().filter(is_new) {
+        if drafted == most {
+            break;
+        }
+        if partly.contains(domain.as_str()) && !opened.contains(domain) {
+            doubtful.push(domain.clone());
+            continue;
+        }
+        drafted += 1;
         let known = packed.index_of(domain).and_then(|position| packed.site(position));
         let name = known.map_or("", |site| &site.label);
         let category = known
@@ -77,18 +98,40 @@ pub fn draft_sites(instance: &Instance, ranking: &Path, most: usize) -> Result<S
             .map_err(fault)?;
     }
     let bytes = table.into_inner().map_err(|cause| Error::fault(Code::F20, cause.to_string()))?;
-    Ok(String::from_utf8_lossy(&bytes).into_owned())
+    Ok(SiteDraft { csv: String::from_utf8_lossy(&bytes).into_owned(), doubtful })
 }
 
 /// Domains that serve other sites, or are other names of listed ones. As sensitive sites, they would erase the visits that
 /// call them.
-fn no_new_sites<'roles>(roles: &'roles str, listed: &SiteList) -> BTreeSet<&'roles str> {
-    let serving = facts(roles).filter(|(_, fact)| match fact {
-        HostFact::Kind(HostKind::Site(site)) => listed.index_of(site).is_some(),
-        HostFact::Opened => false,
-        _ => true,
-    });
-    serving.filter_map(|(host, _)| psl::domain_str(host)).collect()
+#[derive(Default)]
+struct Serving<'roles> {
+    whole_domains: BTreeSet<&'roles str>,
+    /// Only some of their hosts are known to serve: a portal has its own servers of advertising.
+    partly: BTreeSet<&'roles str>,
+}
+
+impl<'roles> Serving<'roles> {
+    fn of(roles: &'roles str, listed: &SiteList) -> Self {
+        let hosts = facts(roles).filter(|(_, fact)| match fact {
+            HostFact::Kind(HostKind::Site(site)) => listed.index_of(site).is_some(),
+            HostFact::Opened => false,
+            _ => true,
+        });
+        let mut serving = Self::default();
+        for (host, domain) in hosts.filter_map(|(host, _)| Some((host, psl::domain_str(host)?))) {
+            if host == domain { &mut serving.whole_domains } else { &mut serving.partly }
+                .insert(domain);
+        }
+        serving
+    }
+}
+
+/// The registrable domain of a host or an origin.
+fn domain_in(field: &str) -> Option<String> {
+    let address = field.split_once("://").map_or(field, |(_, rest)| rest);
+    let host = plain(address.strip_suffix('/').unwrap_or(address)).ok()?;
+    psl::suffix(host.as_bytes()).filter(psl::Suffix::is_known)?;
+    psl::domain_str(&host).filter(|domain| !domain.starts_with('-')).map(str::to_owned)
 }
 
 fn fields(line: &str) -> impl Iterator<Item = &str> {
@@ -107,12 +150,6 @@ fn rank_column(ranking: &str) -> Option<usize> {
 /// Rankings differ in their columns, and some have no header. So a line's site is its first field that is a host or an
 /// origin. Its rank is the number in a column called `rank`; without one, the order of the lines holds.
 fn ranked_domains(ranking: &str) -> Vec<String> {
-    let domain_in = |field: &str| {
-        let address = field.split_once("://").map_or(field, |(_, rest)| rest);
-        let host = plain(address.strip_suffix('/').unwrap_or(address)).ok()?;
-        psl::suffix(host.as_bytes()).filter(psl::Suffix::is_known)?;
-        psl::domain_str(&host).filter(|domain| !domain.starts_with('-')).map(str::to_owned)
-    };
     let rank_column = rank_column(ranking);
     let rank_in = |line: &str| {
         crate::record::characters::in_plain_letters(fields(line).nth(rank_column?)?)

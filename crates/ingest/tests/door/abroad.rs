@@ -99,6 +99,10 @@ b"CMUN,CPRO,Hombres,Mujeres\n001,01,2.0E+02,300\n002,01,5.0E+03,5000\n059,01,1.2
 b"ADM2_PCODE,T_TL\n01001,500\n01002,10000\n01059,250000\n28079,3000000\n",
         b"STATE,COUNTY,YEAR,UNDER5_TOT,AGE04_TOT,AGE517_TOT,AGE1864_TOT\n01,001,12,9,9,9,400\n01,002,12,9,9,9,8000\n\
           01,059,12,9,9,9,200000\n28,079,12,9,9,9,2400000\n28,079,11,9,9,9,2300000\n",
+        // Japan's register: a line of units, the sex in rows, and a check digit after each code.
+        ",,総数,0歳～17歳,18歳以上\n団体コード,性別,人,人,人\n010014,計,418,18,400\n010014,男,109,9,100\n010014,女,309,9,300\n\
+         010022,計,8018,18,8000\n010022,男,4009,9,4000\n010022,女,4009,9,4000\n010591,男,90009,9,90000\n010591,女,110009,9,110000\n\
+         280797,男,1100009,9,1100000\n280797,女,1300009,9,1300000\n".as_bytes(),
         b"zone,value\n01001,500\n01002,10000\n01059,250000\n28079,3000000\n",
     ] {
 // Each band is rounded by itself.
@@ -194,6 +198,20 @@ fn all_faults_of_a_file_are_reported_at_once() {
 }
 
 #[test]
+fn a_portal_with_servers_of_advertising_is_drafted_or_named() {
+    let world = World::with_one_of_each();
+    set(&world, "country = 'JP'");
+    let file = world.raw.with_file_name("ranking.csv");
+    for (ranking, is_drafted) in [("https://www.yahoo.co.jp,1000", true), ("1,yahoo.co.jp", false)]
+    {
+        fs::write(&file, ranking).unwrap();
+        let draft = ingest::draft_sites(&world.instance, &file, 2).unwrap();
+        assert_eq!(draft.csv.contains("yahoo.co.jp"), is_drafted);
+        assert_eq!(draft.doubtful == ["yahoo.co.jp"], !is_drafted);
+    }
+}
+
+#[test]
 fn a_drafted_site_is_counted_only_after_its_review() {
     let world = World::with_one_of_each();
     set(&world, "country = 'ES'");
@@ -203,7 +221,7 @@ fn a_drafted_site_is_counted_only_after_its_review() {
         "1,google.es\n2,elpais.com\n3,doubleclick.net\n4,amazon.es\n5,marca.com\n6,as.com\n",
     )
     .unwrap();
-    let draft = ingest::draft_sites(&world.instance, &file, 2).unwrap();
+    let draft = ingest::draft_sites(&world.instance, &file, 2).unwrap().csv;
     assert!(
         draft
             .lines()

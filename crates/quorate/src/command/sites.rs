@@ -55,11 +55,20 @@ impl Sites {
         let changed = match &self {
             Self::List | Self::Export => None,
             Self::Draft { ranking, top } => {
-                let csv = ingest::draft_sites(&instance, ranking, (*top).into())?;
+                let ingest::SiteDraft { csv, doubtful, .. } =
+                    ingest::draft_sites(&instance, ranking, (*top).into())?;
+                if !doubtful.is_empty() {
+                    Output::note(&format!(
+                        "these are left out, since they have servers that other sites call; add a line for any that people open: {}",
+                        doubtful.join(", ")
+                    ));
+                }
                 Output::note(
                     "save this table, set `sensitive` to false for each site that may be counted, delete servers that nobody opens, and run `quorate sites add FILE`",
                 );
-                return output.result(&json!({ "csv": csv }), || csv.trim_end().to_owned());
+                return output.result(&json!({ "csv": csv, "doubtful": doubtful }), || {
+                    csv.trim_end().to_owned()
+                });
             }
             Self::Add { file } => Some(ingest::sites::update(&instance, Some(file))?),
             Self::Update => Some(ingest::sites::update(&instance, None)?),

@@ -37,7 +37,7 @@ impl Ages {
     /// The range of a label: `16-24`, `Aged 4 years and under`, `90+`, `Y_GE85`, `All ages`.
     pub fn of(label: &str) -> Option<Self> {
         // Another sign may change what the numbers mean.
-        let is_known = |it: char| it.is_alphanumeric() || " -+<>≥_.,:;()[]/*†".contains(it);
+        let is_known = |it: char| it.is_alphanumeric() || " -~〜+<>≥_.,:;()[]/*†".contains(it);
         Self::of_words(&words(label)).filter(|_| in_plain_letters(label).chars().all(is_known))
     }
 

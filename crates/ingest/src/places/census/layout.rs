@@ -84,7 +84,7 @@ impl Census {
     fn take_table(&mut self, table: &Table, land: &Geography, tally: &mut Tally) -> Result<()> {
         let (mut layout, mut locator) = (None, None);
         // Lines without figures are notes if no figure follows them.
-        let mut unread = Vec::new();
+        let (mut unread, mut is_first_row) = (Vec::new(), true);
         each_as_texts(&table.file, |names, columns, rows| {
             let layout = match &mut layout {
                 Some(layout) => layout,
@@ -95,6 +95,18 @@ impl Census {
             for (row, number, refusal) in rows {
                 let number = table.rows_before + number;
                 let text = |at: usize| text_of(&columns[at], *row).map_or("", str::trim);
+                // The header may go on with the unit of each column.
+                let is_unit = |count: &Count| {
+                    let field = text(count.at);
+                    field.contains(char::is_alphabetic) && Unit::of(field) == Unit::People
+                };
+                if std::mem::take(&mut is_first_row)
+                    && layout.counts.len() > 1
+                    && layout.counts.iter().all(is_unit)
+                {
+                    tally.add::<()>(number, Err(Reason::EmptyRow));
+                    continue;
+                }
                 if layout.counts.iter().all(|it| text(it.at).is_empty()) {
                     let names_zone =
                         matches!(layout.zone, Zone::Code(at) if land.find(text(at)).is_some());
@@ -280,11 +292,15 @@ impl Layout {
         // Beside counts by age, a column such as `Mean age` is no label.
         let is_by_age = counts.iter().any(Count::is_by_age);
         let age = of(&["age", "ages"]).filter(|_| !is_by_age);
-        let gender = of(&["sex", "gender"]).filter(|_| counts.iter().all(|it| it.gender.is_none()));
+        let gender = of(&["sex", "gender"])
+            .or_else(|| others().find(|at| has_genders(&columns[*at])))
+            .filter(|_| counts.iter().all(|it| it.gender.is_none()));
         let year = called(&["year", "date", "time", "time period", "date name", "calendar years"])
             .or_else(|| others().find(|at| names[*at].is_empty() && has_dates(&columns[*at])));
         let places = || {
-            others().filter(|at| !has(*at, &["age", "ages", "sex", "gender"]) && Some(*at) != year)
+            others().filter(|at| {
+                !has(*at, &["age", "ages", "sex", "gender"]) && ![year, gender].contains(&Some(*at))
+            })
         };
         let codes = codes_in(&table.file, places(), land, forms)?;
         let best = |count: fn(&Codes) -> usize| {
@@ -396,6 +412,15 @@ impl Layout {
             .dedup_by(|one, other| one.key == other.key && (one.people - other.people).abs() < 0.5);
         Ok(figures)
     }
+}
+
+/// Whether a column has women, men and nothing but totals besides. Its first field may be a second line of the header.
+fn has_genders(column: &StringArray) -> bool {
+    let fields = column.iter().skip(1).flatten().filter(|field| !field.is_empty()).take(12);
+    let genders: Option<Vec<_>> = fields.map(|field| gender_of(&words(field))).collect();
+    genders.is_some_and(|found| {
+        [Gender::F, Gender::M].iter().all(|gender| found.contains(&Some(*gender)))
+    })
 }
 
 /// Whether a column begins with a date such as `31.12.2024`.

@@ -49,11 +49,23 @@ pub fn all_words(text: &str) -> Vec<String> {
         }
         before = kind;
     }
-    for word in all.iter_mut().filter(|word| word.starts_with(char::is_alphabetic)) {
-        let typed = searchable(word);
-        *word = GLOSSARY.get(&typed).map_or(typed, |english| (*english).to_owned());
+    all.into_iter().flat_map(in_english).collect()
+}
+
+/// Chinese, Japanese and Korean put no blank between words, so `歳以上` is `years over`.
+fn in_english(word: String) -> Vec<String> {
+    /// The first letter of those scripts.
+    const WITHOUT_BLANKS: char = '\u{1100}';
+    if !word.starts_with(char::is_alphabetic) {
+        return vec![word];
     }
-    all
+    let typed = searchable(&word);
+    let english = |part: &str| GLOSSARY.get(part).map(|english| (*english).to_owned());
+    let as_two = || {
+        let mut cuts = typed.char_indices().filter(|(_, letter)| *letter >= WITHOUT_BLANKS);
+        cuts.find_map(|(cut, _)| Some(vec![english(&typed[..cut])?, english(&typed[cut..])?]))
+    };
+    english(&typed).map(|word| vec![word]).or_else(as_two).unwrap_or_else(|| vec![typed.clone()])
 }
 
 /// Whether any of some words is among those of a text.
