@@ -38,18 +38,56 @@ pub fn fit_to(parts: &mut Groups, whole: Ratio, are_all: bool) {
 }
 
 /// Adults for each customer, by home authority: the weight of a crowd depends on where it lives, and not on where it meets.
+///
+/// Only customers with an address have a home here. Where a third have one, each stands for three customers of that home,
+/// and these three are then no longer among the crowd's people of unknown origin.
 #[derive(Clone, Debug)]
 pub struct HomeWeights {
     by_home: BTreeMap<String, f64>,
     /// Of all homes together.
     usual: f64,
+    /// The share of each home's customers who have an address, and that of any other home.
+    with_address: BTreeMap<String, f64>,
+    usual_with_address: f64,
+    counts_customers: bool,
 }
+
+/// Those without an address may be this share more or fewer in a crowd than in its home towns.
+const PREPAID_ERROR: f64 = 0.3;
+
+/// Noise must not leave less than this share of customers with an address.
+const WITH_ADDRESS_MIN: f64 = 0.02;
 
 impl HomeWeights {
     /// Each customer counts once.
     #[must_use]
     pub const fn of_customers() -> Self {
-        Self { by_home: BTreeMap::new(), usual: 1.0 }
+        Self {
+            by_home: BTreeMap::new(),
+            usual: 1.0,
+            with_address: BTreeMap::new(),
+            usual_with_address: 1.0,
+            counts_customers: true,
+        }
+    }
+
+    /// The same where only these `shares` of each home's customers have an address; `customers` are those who have.
+    #[must_use]
+    pub fn with_addresses(self, mut shares: BTreeMap<String, f64>, customers: &Groups) -> Self {
+        for share in shares.values_mut() {
+            *share = share.max(WITH_ADDRESS_MIN);
+        }
+        let (mut with_address, mut all) = (0.0, 0.0);
+        for (home, customers) in customers {
+            with_address += customers.value;
+            all += customers.value / shares.get(home).unwrap_or(&1.0);
+        }
+        let usual_with_address = if all > 0.0 { with_address / all } else { 1.0 };
+        Self { with_address: shares, usual_with_address, ..self }
+    }
+
+    fn share_with_address(&self, home: &str) -> f64 {
+        self.with_address.get(home).copied().unwrap_or(self.usual_with_address)
     }
 
     /// From the same people by home, with and without weights; none if no home has both.
@@ -62,21 +100,33 @@ impl HomeWeights {
             all_adults += adults.value;
             all_customers += customers.value;
         }
-        (!by_home.is_empty()).then(|| Self { by_home, usual: all_adults / all_customers })
+        (!by_home.is_empty()).then(|| Self {
+            by_home,
+            usual: all_adults / all_customers,
+            counts_customers: false,
+            ..Self::of_customers()
+        })
     }
 
+    /// For each of its customers with an address.
     fn of_home(&self, home: &str) -> f64 {
+        if self.counts_customers {
+            return self.share_with_address(home).recip();
+        }
         self.by_home.get(home).copied().unwrap_or(self.usual)
     }
 
     /// The mean weight of `seen` customers, of whom some have known origins.
     fn of_crowd(&self, seen: f64, origins: &Groups) -> f64 {
-        let known: f64 = origins.values().map(|people| people.value).sum();
+        let known: f64 =
+            origins.iter().map(|(home, people)| people.value / self.share_with_address(home)).sum();
+        let of_others =
+            if self.counts_customers { 1.0 } else { self.usual * self.usual_with_address };
         let adults: f64 =
             origins.iter().map(|(home, people)| people.value * self.of_home(home)).sum();
         // With their noise, the origins may exceed the whole.
         let others = (seen - known).max(0.0);
-        (adults + others * self.usual) / (known + others)
+        (adults + others * of_others) / (known + others)
     }
 }
 
@@ -144,7 +194,7 @@ impl Crowd {
             let more = people.value * lost / (1.0 - lost);
             // Neighbours may be keener than the rest of their town, or less keen.
             *people = Ratio::sum([*people, Ratio { value: more, lo: more / 2.0, hi: 1.5 * more }]);
-            added += more;
+            added += more / self.seen.weights.share_with_address(home);
         }
         self.over_excess = 1.0 + added / self.seen.customers.value;
         self.seen.customers = self.seen.customers.times(self.over_excess);
@@ -177,7 +227,15 @@ impl Crowd {
     pub fn origins(&self) -> Groups {
         let of_home = |(home, people): (&String, &Ratio)| {
             let weight = self.seen.weights.of_home(home) / self.seen.weight();
-            Some((home.clone(), self.scaled(*people, self.for_each_seen().times(weight))?))
+            let error = PREPAID_ERROR * (1.0 - self.seen.weights.share_with_address(home));
+            let Ratio { value, lo, hi } = self.for_each_seen().times(weight);
+            let [below, above] = [value - lo, hi - value].map(|side| side.hypot(error * value));
+            let factor = if error > 0.0 {
+                Ratio { value, lo: value - below, hi: value + above }
+            } else {
+                Ratio { value, lo, hi }
+            };
+            Some((home.clone(), self.scaled(*people, factor)?))
         };
         self.seen.origins.iter().filter_map(of_home).collect()
     }
@@ -243,6 +301,27 @@ mod tests {
                 (weights.of_crowd(100.0, &homes(origins)) - expected).abs() < 1e-9,
                 "{origins:?}"
             );
+        }
+    }
+
+    #[test]
+    fn a_crowd_has_the_same_size_and_homes_however_many_customers_have_an_address() {
+        // Two towns have 4,000 adults and 1,000 customers each, and send 600 and 200 of these.
+        for shares in [[1.0, 1.0], [0.35, 0.35], [0.2, 0.8]] {
+            let with_address = |[near, far]: [f64; 2]| homes(&[near * shares[0], far * shares[1]]);
+            let network = with_address([1_000.0; 2]);
+            let of_adults = HomeWeights::new(&homes(&[4_000.0; 2]), &network).unwrap();
+            for (weights, weight) in [(HomeWeights::of_customers(), 1.0), (of_adults, 4.0)] {
+                let shares = homes(&shares).into_iter().map(|(home, share)| (home, share.value));
+                let weights = weights.with_addresses(shares.collect(), &network);
+                let seen = Seen::new(Ratio::exact(1_000.0), weights, 10.0).unwrap();
+                let crowd = Crowd::new(seen, Ratio::exact(1_000.0), 0.1)
+                    .with_origins(with_address([600.0, 200.0]));
+                let found = [crowd.origins()["near"], crowd.origins()["far"], crowd.attendance()];
+                for (found, customers) in found.into_iter().zip([600.0, 200.0, 1_000.0]) {
+                    assert!((found.value - weight * customers).abs() < 1.0, "{found:?}");
+                }
+            }
         }
     }
 

@@ -29,6 +29,7 @@ mod sheet;
 mod tests;
 pub mod tidy;
 pub mod unknown_age;
+pub mod unserved;
 pub mod weights;
 
 pub use self::calendar::measured_days;

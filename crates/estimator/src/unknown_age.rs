@@ -1,4 +1,4 @@
-//! The share of each place's customers whose age is unknown. Tables of residents lack these adults.
+//! The share of each place's customers whose age is unknown. Tables of residents lack these adults, as do all releases with ages.
 //!
 //! A release measures them as shares of all customers with a home: one for each unusual district, and one for the others
 //! together. Turning that into a place's own share needs the residents of all places, which a partner may not see. So it is
@@ -27,6 +27,23 @@ const LEAST_SHARE: f64 = 0.02;
 /// The levels that get shares of their own. A sector has that of its district.
 const LEVELS: [Dimension; 4] =
     [Dimension::District, Dimension::Lad, Dimension::Area, Dimension::Region];
+
+/// The key in the `codes_hash` of a weighted release with their share of all customers who have a home.
+pub const SHARE_KEY: &str = "share_of_unknown_age";
+
+/// The customers of unknown age for each other one, in a release of any product with ages.
+///
+/// Its weights know their share. Without those, it is the share that its tables leave out, unless a table by home leaves
+/// out those who live elsewhere too.
+pub(crate) fn odds_in(release: &Manifest) -> Option<f64> {
+    let left_out = || {
+        let mut keys = release.codes_hash.keys().filter_map(|key| Dimension::named(key));
+        let share = release.quality.iter().find_map(|record| record.outside)?;
+        (!keys.any(Dimension::is_home)).then_some(share.value)
+    };
+    let recorded = release.codes_hash.get(SHARE_KEY).and_then(|share| share.parse().ok());
+    recorded.or_else(left_out).map(|share: f64| share / (1.0 - share).max(LEAST_SHARE))
+}
 
 /// Whose share is meant.
 #[derive(Clone, Copy)]

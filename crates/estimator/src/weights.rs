@@ -121,6 +121,42 @@ impl Weigher {
         &self.record
     }
 
+    /// From how many days dormant SIMs were told, if they were.
+    #[must_use]
+    pub const fn days_seen(&self) -> Option<usize> {
+        self.days_seen
+    }
+
+    /// Notes in a manifest whom its figures may lack: customers of unknown age, and the adults of unserved districts.
+    pub fn record_lacking(&self, codes: &Codes, manifest: &mut Manifest) {
+        if self.kinds.without_age > 0.0 {
+            let share = format!("{:.4}", self.kinds.without_age);
+            manifest.codes_hash.insert(crate::unknown_age::SHARE_KEY.to_owned(), share);
+        }
+        let (mut served, mut unserved) = (Vec::new(), Vec::new());
+        for (code, sectors) in sectors_by_label(codes, Dimension::District) {
+            let share = self.homes.place(sectors.into_iter()).unserved([true; homes::GROUPS]);
+            if share > UNSERVED_MAX { &mut unserved } else { &mut served }.push(code);
+        }
+        crate::unserved::record(manifest, &served, &unserved);
+    }
+
+    /// Of the customers in use who live in each local authority, the share whose address is known.
+    #[must_use]
+    pub fn shares_with_address(&self, codes: &Codes) -> BTreeMap<String, f64> {
+        let [with_address, all] = [false, true].map(|without_address| {
+            let counted = Counted { dormant: false, without_address, without_age: true };
+            self.kinds.homes_of(counted, &self.homes)
+        });
+        let share = |(code, sectors): (&str, Vec<usize>)| {
+            let [with_address, all] = [&with_address, &all].map(|homes| {
+                homes.as_ref().unwrap_or(&self.homes).place(sectors.iter().copied()).mass.customers
+            });
+            (all > 0.0).then(|| (code.to_owned(), (with_address / all).min(1.0)))
+        };
+        sectors_by_label(codes, Dimension::Lad).into_iter().filter_map(share).collect()
+    }
+
     /// The population figures of a sheet.
     #[must_use]
     pub fn weigh(&self, scope: &Scope<'_>, sheet: &Sheet) -> Weighted {

@@ -3,10 +3,12 @@
 #[cfg(test)]
 mod tests;
 
+use std::collections::BTreeMap;
+
 use estimator::weights::{self, CensusZone, Scope};
 use planning::plan::PrivatePlan;
 use publication::dimension::Codes;
-use publication::{Manifest, Sheet, Weighted, WeightsRecord};
+use publication::{Manifest, Sheet, Weighted, WeightsRecord, first_days};
 use vault::population::Census;
 
 /// Weighs the cells of releases and answers.
@@ -39,6 +41,22 @@ impl Weigher {
     #[must_use]
     pub const fn record(&self) -> &WeightsRecord {
         self.weights.record()
+    }
+
+    /// Notes in the manifest of a weighted release what its weights are based on, and whom they lack.
+    pub(crate) fn record_in(&self, codes: &Codes, manifest: &mut Manifest) {
+        manifest.weights = Some(self.record().clone());
+        self.weights.days_seen().inspect(|days| first_days::record_weights(manifest, *days));
+        if self.inherits_mixes {
+            self.weights.record_lacking(codes, manifest);
+        }
+    }
+
+    /// Of the customers in use who live in each local authority, the share whose address is known.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn shares_with_address(&self, codes: &Codes) -> BTreeMap<String, f64> {
+        self.weights.shares_with_address(codes)
     }
 
     /// The population figures of a sheet that answers `plan`.

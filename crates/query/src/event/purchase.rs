@@ -98,10 +98,11 @@ impl<'run> Purchase<'run> {
             return Ok(counts);
         }
         let (event, run, ordinary_plan) = (self.event, self.run, &self.months[0].plan);
-        let weigher = event
-            .is_weighted
-            .then(|| run.weigher(Period::of(event.day), &ordinary_plan.codes))
-            .transpose()?;
+        // A crowd of customers uses it only to tell how many of each home have an address, and can do without.
+        let weigher = match run.weigher(Period::of(event.day), &ordinary_plan.codes) {
+            Err(cause) if event.is_weighted => return Err(cause),
+            weigher => weigher.ok(),
+        };
         for plan in self.unpaid() {
             run.affords(plan.period, &[(plan.cost()?, None)], self.partner)?;
         }

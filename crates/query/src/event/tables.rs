@@ -96,6 +96,19 @@ impl<'answer> DayTables<'answer> {
         )
     }
 
+    /// The network's customers with an address, by local authority.
+    fn homes(&self, plan: &PrivatePlan) -> Groups {
+        let of_home = |code: &String| {
+            let cells = [CrowdCell::Home(code), CrowdCell::Neighbour(code)];
+            let parts = cells.map(|cell| self.people(CrowdTable::NetworkHomes, cell));
+            parts
+                .iter()
+                .any(Option::is_some)
+                .then(|| (code.clone(), Ratio::sum(parts.into_iter().flatten())))
+        };
+        plan.codes.list(Dimension::Lad).labels().iter().filter_map(of_home).collect()
+    }
+
     /// Weighs the network's customers as an answer by home authority would be.
     fn weights(&self, plan: &PrivatePlan, weigher: &Weigher) -> Option<HomeWeights> {
         let mut words = Words::default();
@@ -160,9 +173,20 @@ pub fn counts(
         && ordinary.shows_anybody(CrowdTable::NetworkSightings);
     let (hours, codes) =
         (build_up(&request.hours), |dimension| plan.codes.list(dimension).labels().iter());
+    let homes = ordinary.homes(plan);
+    let with_address = weigher.map_or_else(
+        // Without weights, whoever is in no published home passes for somebody without an address.
+        || {
+            let in_homes: f64 = homes.values().map(|people| people.value).sum();
+            homes.keys().map(|home| (home.clone(), (in_homes / customers.value).min(1.0))).collect()
+        },
+        |weigher| weigher.shares_with_address(&plan.codes),
+    );
+    let weights = weigher
+        .filter(|_| request.is_weighted)
+        .map_or(Some(HomeWeights::of_customers()), |weigher| ordinary.weights(plan, weigher));
     Ok(EventCounts {
-        weights: weigher
-            .map_or(Some(HomeWeights::of_customers()), |weigher| ordinary.weights(plan, weigher)),
+        weights: weights.map(|weights| weights.with_addresses(with_address, &homes)),
         seen: event.shows_anybody(CrowdTable::Sightings).then(|| crowd.seen()),
         customers: crowd
             .crowd(request.hours.end - request.hours.start, network, silent)
