@@ -121,7 +121,7 @@ impl<'published> Estimator<'published> {
         } else {
             refusal(format!("`{name}` is not published in this form for {}", request.when))
                 .allowed(offered.join("; "))
-                .remedy("give each key of one of these a value, or make it a breakdown")
+                .remedy("give each key of one of these a value, or make it a breakdown; a place must be of that key's level")
         })
     }
 

@@ -20,7 +20,9 @@
 //! estimate is 10,000 × (1 + 0.9 × 0.42 / 0.58) = 16,500.
 
 mod borders;
+mod first_days;
 mod kind;
+mod left_out;
 mod night_homes;
 
 use std::collections::BTreeMap;
@@ -230,7 +232,8 @@ impl Model {
             Some(traits) => model.on_basis(origin, traits, measured, origin.noise(cell)),
             None => night_homes::corrected(self.as_released(origin, cell, measured), origin, cell),
         };
-        Some(with_error_of_weights(quantity, origin, cell))
+        let quantity = first_days::corrected(quantity, origin, cell);
+        Some(with_error_of_weights(left_out::corrected(quantity, origin, cell), origin, cell))
     }
 
     /// What a count is multiplied by, for the people whom no event shows.

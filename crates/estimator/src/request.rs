@@ -32,8 +32,6 @@ pub struct Request {
     pub against: Option<Against>,
     /// Whom it counts.
     pub basis: Basis,
-    /// Whether residents of unknown age stay out, since they divide a count that lacks them.
-    pub(crate) is_of_known_ages: bool,
 }
 
 /// A period.
@@ -114,7 +112,6 @@ impl Request {
             form: Form::Count,
             against: None,
             basis: Basis::Adults,
-            is_of_known_ages: false,
         }
     }
 

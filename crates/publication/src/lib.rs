@@ -17,6 +17,8 @@ pub mod crowd;
 pub mod customers;
 pub mod dimension;
 mod estimate;
+#[doc(hidden)]
+pub mod first_days;
 mod folder;
 #[doc(hidden)]
 pub mod grid;

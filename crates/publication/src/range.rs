@@ -9,6 +9,7 @@ mod of_stays;
 use crate::dimension::bands::{DISTANCES, PASSER, STAYERS};
 use crate::dimension::{ALL, Dimension, dayparts};
 use crate::estimate::{Estimate, Ratio};
+use crate::first_days;
 use crate::inference::Inference;
 use crate::view::{Measure, View};
 
@@ -58,6 +59,10 @@ pub struct Allowance {
     scope: Scope,
     /// The fewer days are loaded, the more people never show where they go.
     is_of_few_days: bool,
+    /// A workplace must be seen on two days, so in less than a week far more are missed than commuters' factors allow for.
+    lacks_a_week: bool,
+    /// For each date of a series, by its position in the month, the people who were not yet seen for each one who was.
+    not_yet_seen: [f32; 31],
     /// The keys that are census areas or hexagons. Postcode districts and authorities follow towns, but these are smaller or
     /// cut through them.
     small_places: &'static [Dimension],
@@ -101,6 +106,8 @@ impl Allowance {
             web: WebError::default(),
             scope: Scope::Unknown,
             is_of_few_days: false,
+            lacks_a_week: false,
+            not_yet_seen: [0.0; 31],
             small_places: &[],
             method: CURRENT_METHOD,
             has_night_homes: false,
@@ -147,7 +154,8 @@ impl Allowance {
             self.shares(measure, bin)
         };
         let below = share(below).hypot(misplaced);
-        let above = above.map(|it| share(it) + misplaced * (1.0 + share(it)));
+        let missed = misplaced + self.not_yet_seen(bin) * (1.0 + first_days::ERROR);
+        let above = above.map(|it| share(it) + missed * (1.0 + share(it)));
         // A connection stays open for longer or shorter than somebody looks.
         let times = if measure == Some(Measure::Minutes) { 2.0 } else { 1.0 };
         let lo = (value - width((value - lo).hypot(value * self.web.below * times), below))
@@ -158,6 +166,13 @@ impl Allowance {
         });
         #[expect(clippy::as_conversions, clippy::cast_possible_truncation, reason = "below 2^53")]
         [Some(lo), hi].map(|end| end.map(|it| it as i64))
+    }
+
+    fn not_yet_seen(&self, bin: Bin<'_>) -> f64 {
+        let day =
+            bin(Dimension::Day).and_then(|date| date.rsplit('-').next()?.parse::<usize>().ok());
+        day.and_then(|day| self.not_yet_seen.get(day.checked_sub(1)?))
+            .map_or(0.0, |odds| (*odds).into())
     }
 
     /// How far the truth may lie below a figure, and above it.
@@ -213,6 +228,7 @@ impl Allowance {
             {
                 PRESENT
             }
+            (View::Routine, Some(_)) if is_current && self.lacks_a_week => VISITORS,
             (View::Routine, Some(_)) => HEADCOUNTS,
             (View::Routine, None)
                 if self.is_of_few_days && has_any(&[D::Workplace, D::WorkplaceLad]) =>

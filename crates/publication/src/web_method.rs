@@ -190,6 +190,7 @@ impl Manifest {
             ![VERSION, DIGEST, RULE, LACKS, MARKINGS, crate::customers::NIGHTS]
                 .contains(&key.as_str())
                 && !key.starts_with(crate::locale::PREFIX)
+                && !key.starts_with(crate::first_days::PREFIX)
         });
         lists
     }

@@ -23,7 +23,11 @@ pub fn version_of(manifest: &Manifest) -> Option<u32> {
 #[must_use]
 pub fn code_lists(manifest: &Manifest) -> BTreeMap<String, String> {
     let mut lists = manifest.code_lists();
-    lists.remove(KEY);
+    let others =
+        [KEY, estimator::unknown_age::SHARE_KEY].into_iter().chain(estimator::unserved::KEYS);
+    for key in others {
+        lists.remove(key);
+    }
     lists
 }
 

@@ -11,7 +11,7 @@ use jiff::civil::Date;
 use ledger::Charge;
 use ledger::disk::Disk;
 use publication::dimension::Dimension;
-use publication::{Days, Manifest, Period, Publication, View, Weighted};
+use publication::{Days, Manifest, Period, Publication, View, Weighted, first_days};
 
 use super::folder::read;
 
@@ -65,6 +65,7 @@ pub fn joined_manifest(parts: &[&Manifest]) -> Option<Manifest> {
             let measured = own.cells_in_code_list.saturating_sub(own.cells_missing);
             table.cells_missing = table.cells_missing.saturating_sub(measured);
         }
+        first_days::take_over(&mut month, part);
         month.cells_released += part.cells_released;
         month.cells_withdrawn += part.cells_withdrawn;
         month.cells_missing = month.cells_missing.saturating_sub(part.cells_measured());

@@ -260,7 +260,7 @@ impl Executor<'_> {
             None => publish::metrics(plan, sheet, manifest),
         };
         if let Some(growth) = growth {
-            let days = growth.baselines.add_with_days(manifest.method, sheet, metrics);
+            let days = growth.baselines.add_with_days(manifest, sheet, metrics);
             if *metrics != Metrics::default() {
                 draft.write(BaselineDays::FILE, &days.to_json()?, manifest)?;
             }
@@ -606,7 +606,7 @@ fn write_weighted(
     if weighted.rows.is_empty() && sheet.rows.iter().any(|it| it.people.is_some()) {
         return Ok((None, Some(Lack::CommonPlaces.note())));
     }
-    manifest.weights = Some(weigher.record().clone());
+    weigher.record_in(&plan.codes, manifest);
     draft.write_weighted(sheet, &weighted, manifest)?;
     Ok((Some(weighted), None))
 }

@@ -13,7 +13,9 @@ use jiff::civil::Date;
 use ledger::{Charge, Charged, History, PlanHash, State};
 use publication::dimension::Dimension;
 use publication::grid::Grid;
-use publication::{Days, Manifest, Missing, Period, Publication, SeriesRecord, Sheet, View};
+use publication::{
+    Allowance, Days, Manifest, Missing, Period, Publication, SeriesRecord, Sheet, View, first_days,
+};
 
 use super::Run;
 use super::published::PublishedIndex;
@@ -40,6 +42,8 @@ pub struct Series {
 pub(crate) struct Growth {
     /// Days of the month, from 1.
     pub days: BTreeSet<u8>,
+    /// How many days of the month are loaded by now.
+    pub days_loaded: usize,
     /// The series that it goes on with; none if it begins one.
     pub series: Option<Series>,
     /// The published days of that series.
@@ -238,6 +242,7 @@ pub(crate) fn next(
         let earlier = series.as_ref().and_then(|it| it.read_month(index)).transpose()?;
         return Ok(Next::Grow(Box::new(Growth {
             days,
+            days_loaded: sealed.len(),
             series,
             earlier,
             baselines: Baselines::default(),
@@ -314,6 +319,7 @@ impl Growth {
         manifest.cells_released = manifest.marginals.iter().map(|it| it.cells_released).sum();
         if let Some(Publication { manifest: earlier, .. }) = repeated {
             manifest.cells_withdrawn += earlier.cells_withdrawn;
+            first_days::take_over(manifest, earlier);
             let before = earlier.least_standard_error.as_ref().and_then(|it| it.left_alone);
             if let Some(least) = &mut manifest.least_standard_error {
                 least.left_alone = least.left_alone.into_iter().chain(before).reduce(f64::min);
@@ -333,6 +339,9 @@ impl Growth {
             added: self.days.iter().copied().collect(),
             lost: drawn.difference(&self.shown(true)).copied().collect(),
         });
+        let added = period.days().filter(|date| self.days.contains(&number(*date)));
+        first_days::record(manifest, added, self.days_loaded);
+        sheet.allowance = Allowance::of_release(manifest);
         if self.series.is_some() {
             (manifest.rho, manifest.delta) =
                 (privacy::Rho::ZERO.to_string(), privacy::Delta::ZERO.to_string());

@@ -13,8 +13,9 @@ use crate::estimate::{Answer, Estimate, State, Support, mean};
 use crate::float;
 use crate::measure::{OverDays, Unit};
 use crate::model::{Origin, is_place};
-use crate::published::Cell;
+use crate::published::{Basis, Cell};
 use crate::request::{Filter, Request, When, are_alike};
+use crate::unserved::UnservedPlaces;
 
 impl<'published> Estimator<'published> {
     /// The counts of a request; with `product`, from that one alone.
@@ -109,9 +110,7 @@ impl<'published> Estimator<'published> {
         let filters = filters_in(request, layout);
         let Some(division) = Division::of(request, layout) else {
             let mut cells = self.read(layout, &filters, request.measure.unit)?;
-            if !request.is_of_known_ages {
-                self.add_residents_without_age(layout, &mut cells);
-            }
+            self.add_residents_without_age(layout, &mut cells);
             return Ok(cells);
         };
         // The parts of a place's visitors depend on each other, so all are read.
@@ -159,7 +158,13 @@ impl<'published> Estimator<'published> {
             .filter(|_| layout.reading.times_days)
             .map(|days| float(days.loaded));
         let small_at_most = small_at_most(layout);
+        let unserved = (layout.basis == Basis::Adults)
+            .then(|| UnservedPlaces::of(layout.release, layout.keys(), self.published.geography()))
+            .flatten();
         let estimate = |cell: Cell| {
+            let is_unserved = |places: &UnservedPlaces<'_>| places.has(layout.keys(), &cell.labels);
+            let small_at_most =
+                small_at_most.filter(|_| !unserved.as_ref().is_some_and(is_unserved));
             let estimate = self.estimate_of(&origin, cell, unit, small_at_most);
             if let Some(days) = days { estimate.times(days) } else { estimate }
         };
@@ -319,6 +324,9 @@ fn add_up(
 /// None if they outnumber the `published` ones, which leaves a sum without an upper end in any case.
 fn hidden_pairs(request: &Request, layout: &Layout<'_>, published: usize) -> Option<Vec<Estimate>> {
     let (record, most_customers) = (layout.record()?, small_at_most(layout)?);
+    if layout.basis == Basis::Adults && crate::unserved::has_any(layout.release) {
+        return None;
+    }
     let hidden =
         record.cells_in_code_list.saturating_sub(record.cells_released + record.cells_missing);
     let hidden = usize::try_from(hidden).ok()?;

@@ -30,9 +30,6 @@ impl<'published> Estimator<'published> {
         let mut of_residents = Request::new(&RESIDENTS).during(When::UpTo(release.period.parse()?));
         let is_from_abroad = release.properties().people == People::SimsFromAbroad;
         of_residents.basis = if is_from_abroad { Basis::Adults } else { answer.basis };
-        // A release with ages has people of unknown age in none of its tables.
-        of_residents.is_of_known_ages = !release.properties().is_base_of_weights
-            && release.codes_hash.contains_key(Dimension::AgeBand.name());
         for filter in &request.filters {
             if let Some(key) = key_of_residents(filter.key) {
                 of_residents = of_residents.only(key, &filter.labels);

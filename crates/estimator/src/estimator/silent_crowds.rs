@@ -12,7 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use error::Result;
 use jiff::civil::Date;
 use publication::dimension::{Dimension, dayparts};
-use publication::{Ratio, View};
+use publication::{Ratio, View, first_days};
 
 use super::crowds_next_door::Turnout;
 use super::{Estimator, Layout};
@@ -123,11 +123,14 @@ impl Estimator<'_> {
             if let (Ok(date), Some(hour), Some(measured)) =
                 (cell.labels[1].parse(), hour_of(&cell.labels[2]), cell.measured)
             {
+                // Else a later date would read as a crowd beside the month's first ones.
+                let interval =
+                    measured.interval.times(first_days::factor(layout.release, date, false));
                 seen.entry(cell.labels.swap_remove(0))
                     .or_default()
                     .entry(hour)
                     .or_default()
-                    .push((date, measured.interval));
+                    .push((date, interval));
             }
         }
         let instants = |hours: BTreeMap<u8, _>| {

@@ -249,6 +249,8 @@ impl Kind {
         let [resident, worker, visitor] = STAYERS.map(|segment| labels.segment() == Some(segment));
         let is_dated = labels.of(Dimension::Day).is_some();
         let is_of_work = origin.keys.iter().any(|key| key.role() == Some(Role::Workplace));
+        let finds_workplaces =
+            origin.release.days().is_some_and(|days| days.loaded >= DAYS_TO_FIND_WORKPLACES);
         let Some(sum) = Measure::named(origin.column) else {
             return match view {
                 View::Present if is_dated && resident => Some(Self::DatedHome),
@@ -257,10 +259,7 @@ impl Kind {
                     Some(Self::Present)
                 }
                 View::Present => Some(Self::Anchors),
-                View::Routine => {
-                    let days = origin.release.days().map_or(0, |days| days.loaded);
-                    (is_of_work && days >= DAYS_TO_FIND_WORKPLACES).then_some(Self::Anchors)
-                }
+                View::Routine => (is_of_work && finds_workplaces).then_some(Self::Anchors),
                 View::Trip if labels.of(Dimension::Purpose) == Some("home_work") => {
                     Some(Self::Anchors)
                 }
@@ -285,7 +284,7 @@ impl Kind {
             }
             (View::Trip, Measure::Kilometres) => Some(Self::Kilometres),
             (View::Trip, _) => Some(Self::Trips),
-            (View::Routine, _) => is_of_work.then_some(Self::Commuters),
+            (View::Routine, _) => (is_of_work && finds_workplaces).then_some(Self::Commuters),
             (View::Stay | View::ZonePresence, _) => Some(match rows {
                 Rows::NonResidents if is_dated || sum == Measure::AverageDay => Self::DailyVisitors,
                 Rows::NonResidents => Self::DifferentVisitors,

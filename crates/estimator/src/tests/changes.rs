@@ -306,3 +306,50 @@ fn a_crowd_in_the_daily_series_has_its_silent_people_and_an_ordinary_day_has_non
         );
     }
 }
+
+/// Phones differ in their rates as the studied ones do, and a fifth of them is off on two days of five.
+#[test]
+fn the_first_days_of_a_month_have_the_people_whose_phones_were_still_silent() {
+    const PEOPLE: usize = 5_000;
+    let mut random = fastrand::Rng::with_seed(1);
+    for spells in [2.0, 5.0, 12.0] {
+        let mut silent_days = || {
+            let rate = spells * ((0..12).map(|_| random.f64()).sum::<f64>() - 6.5).exp();
+            let on = if random.u8(..5) == 0 { 0.6 } else { 1.0 };
+            (0..14).take_while(|_| random.f64() > -on * (-rate / on).exp_m1()).count()
+        };
+        let silences: Vec<usize> = (0..PEOPLE).map(|_| silent_days()).collect();
+        let seen_after =
+            |days| crate::float(silences.iter().filter(|silent| **silent < days).count());
+        let dates = ["2026-10-01", "2026-10-02", "2026-10-03", "2026-10-04", "2026-10-05"];
+        let days_until = |date: &str| 1 + dates.iter().position(|other| *other == date).unwrap();
+        let mut series = Release::new("daily_presence", "2026-10", "1-5").with(
+            &[(D::PresentIn, &["LU1"]), (D::Day, &dates), (D::Daypart, &["00-06"])],
+            &[],
+            |row| seen_after(days_until(&row[1])),
+        );
+        let mut manifest = serde_json::to_value(&series.manifest).unwrap();
+        manifest["inference"]["view"] = "present".into();
+        manifest["inference"]["calibration"]["density"]["spells"] = spells.into();
+        manifest["series"] =
+            serde_json::json!({ "charge": "", "rho": "0", "delta": "0", "added": [], "lost": [] });
+        series.manifest = serde_json::from_value(manifest).unwrap();
+        for date in dates {
+            let drawn = std::iter::once(date.parse().unwrap());
+            publication::first_days::record(&mut series.manifest, drawn, days_until(date));
+        }
+        let request = Request::new(&crate::measure::PRESENT)
+            .only(D::PresentIn, ["LU1"])
+            .only(D::Daypart, ["00-06"]);
+        let estimates = Operator::of([series]).all(&request.by(D::Day));
+        assert_eq!(estimates.len(), dates.len());
+        for estimate in estimates {
+            let found = estimate.value().unwrap() / seen_after(14);
+            assert!(
+                (0.93..1.07).contains(&found),
+                "{spells} spells, {:?}: {found}",
+                estimate.labels
+            );
+        }
+    }
+}

@@ -133,3 +133,26 @@ fn the_home_of_a_zones_residents_is_no_clear_leader_by_being_seen_better() {
     };
     assert_eq!([contenders(15_100.0), contenders(30_000.0)], [2, 1]);
 }
+
+#[test]
+fn a_sum_of_adults_with_an_unserved_town_is_a_lower_bound() {
+    for unserved in [&["LU1"][..], &["LU1", "LU4", "LU5", "LU6", "LU7"]] {
+        let customers =
+            |place: &str, _| if ["LU1", "LU2"].contains(&place) { 10.0 } else { 4_000.0 };
+        let mut footfall = Release::footfall("2026-10", "1-7", customers);
+        footfall.manifest.files.insert(publication::Weighted::PARQUET.to_owned(), String::new());
+        let served: Vec<&str> =
+            DISTRICTS.into_iter().filter(|code| !unserved.contains(code)).collect();
+        crate::unserved::record(&mut footfall.manifest, &served, unserved);
+        let operator = Operator::of([footfall]);
+        let has_upper_end = |hidden: &str, basis| {
+            let mut request =
+                Request::new(&crate::measure::VISITS).only(D::PresentIn, [hidden, "LU3"]);
+            request.basis = basis;
+            operator.one(&request).figure().unwrap().high.is_some()
+        };
+        assert!(!has_upper_end("LU1", crate::Basis::Adults));
+        assert!(has_upper_end("LU2", crate::Basis::Adults));
+        assert!(has_upper_end("LU1", crate::Basis::Customers));
+    }
+}

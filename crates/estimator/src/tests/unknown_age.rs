@@ -9,7 +9,7 @@ use reference::{Geography, SiteList};
 
 use super::operator::{DISTRICTS, Operator, Release};
 use crate::measure::{RESIDENTS, VISITS};
-use crate::{Form, Request, unknown_age};
+use crate::{Request, unknown_age};
 
 struct District {
     in_tables: f64,
@@ -74,19 +74,25 @@ fn every_reader_gets_all_customers_of_a_place_wherever_those_of_unknown_age_live
 }
 
 #[test]
-fn a_rate_is_of_the_residents_whom_its_release_could_count() {
-    let districts = districts(1);
-    let District { in_tables, without_age, .. } = districts["LU1"];
-    for (has_ages, expected) in [(false, in_tables + without_age), (true, in_tables)] {
-        let mut footfall = Release::footfall("2026-10", "1-7", |_, _| 4_000.0);
-        if has_ages {
-            footfall.manifest.codes_hash.insert(D::AgeBand.name().to_owned(), String::new());
-        }
-        let operator = Operator::of([footfall, residents(&districts)]);
-        let visits = Request::new(&VISITS).only(D::PresentIn, ["LU1"]);
-        let [rate, visits] = [visits.clone().in_form(Form::PerResident), visits]
-            .map(|request| operator.one(&request).value().unwrap());
-        let residents = 100.0 * visits / rate;
-        assert!((residents / expected - 1.0).abs() < 0.002, "{has_ages}: {residents}");
+fn a_release_with_ages_gets_its_customers_of_unknown_age_and_none_who_live_elsewhere() {
+    let request = Request::new(&VISITS).only(D::PresentIn, ["LU1"]);
+    let visits = |footfall| Operator::of([footfall]).one(&request).value().unwrap();
+    let truth = visits(Release::footfall("2026-10", "1-7", |_, _| 10_000.0));
+    // A fifth have no age, and a table by home leaves out most customers.
+    for (is_by_home, is_weighted, expected) in
+        [(false, false, 1.0), (true, true, 1.0), (true, false, 0.8)]
+    {
+        let mut footfall = Release::footfall("2026-10", "1-7", |_, _| 8_000.0);
+        let keys = [D::AgeBand].into_iter().chain(is_by_home.then_some(D::District));
+        let manifest = &mut footfall.manifest;
+        manifest.codes_hash.extend(keys.map(|key| (key.name().to_owned(), String::new())));
+        manifest
+            .codes_hash
+            .extend(is_weighted.then(|| (unknown_age::SHARE_KEY.into(), "0.2".into())));
+        let value = if is_by_home { 0.9 } else { 0.2 };
+        let outside = Some(Share { value, lo: value, hi: value });
+        manifest.quality.push(QualityRecord { outside, ..QualityRecord::default() });
+        let found = visits(footfall) / truth;
+        assert!((found - expected).abs() < 1e-6, "{is_by_home}, {is_weighted}: {found}");
     }
 }

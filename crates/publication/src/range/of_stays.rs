@@ -2,7 +2,9 @@
 
 use super::{Allowance, Scope};
 use crate::dimension::Dimension;
+use crate::first_days;
 use crate::manifest::Manifest;
+use crate::period::Period;
 
 impl Allowance {
     /// That of the stays of a release or an answer, if it infers any.
@@ -25,6 +27,18 @@ impl Allowance {
             &[Dimension::PresentIn]
         };
         let is_of_few_days = manifest.days().is_some_and(|days| days.loaded < 14);
-        Some(Self { scope, is_of_few_days, small_places, ..usual })
+        let lacks_a_week = manifest.days().is_some_and(|days| days.loaded < 7);
+        let not_yet_seen = not_yet_seen(manifest);
+        Some(Self { scope, is_of_few_days, lacks_a_week, not_yet_seen, small_places, ..usual })
     }
+}
+
+#[expect(clippy::as_conversions, clippy::cast_possible_truncation, reason = "an allowance")]
+fn not_yet_seen(manifest: &Manifest) -> [f32; 31] {
+    let period = manifest.series.as_ref().and_then(|_| manifest.period.parse::<Period>().ok());
+    let mut odds = [0.0; 31];
+    for (odds, date) in odds.iter_mut().zip(period.into_iter().flat_map(Period::days)) {
+        *odds = (first_days::factor(manifest, date, false) - 1.0) as f32;
+    }
+    odds
 }

@@ -2,7 +2,8 @@
 //!
 //! The baseline is the median of the last 4 ordinary weeks that were loaded, within 8 weeks. Its interval, and that of the
 //! uplift, cover the noise of all five figures; they do not cover how ordinary weeks differ. A function of published
-//! cells, holidays and the policy. Source: products §11.
+//! cells, holidays and the policy. A month's first days lack the phones that were still silent, so each week is put on the
+//! footing of the day that it is compared with. Source: products §11.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU32;
@@ -11,7 +12,9 @@ use jiff::ToSpan;
 use jiff::civil::Date;
 use publication::baselines::{BaselineDays, days_searched};
 use publication::dimension::Dimension;
-use publication::{ALL, Estimate, Metric, Metrics, Publication, Ratio, Row, Sheet, Word};
+use publication::{
+    ALL, Estimate, Manifest, Metric, Metrics, Publication, Ratio, Row, Sheet, Word, first_days,
+};
 
 /// The names of its metrics.
 pub(super) const NAMES: [&str; 2] = ["baseline", "uplift"];
@@ -34,35 +37,43 @@ type Slot<'sheet> = (&'sheet str, Vec<&'sheet str>);
 impl Baselines {
     /// Adds the baseline and the uplift of each published cell of a dated sheet that has four published weeks before it.
     pub fn add(&self, sheet: &Sheet, out: &mut Metrics) {
-        self.add_from(|_| true, sheet, out);
+        self.add_from(|_| true, None, sheet, out);
     }
 
     /// The same from the months of one version of the method: against others, its change would show as an uplift.
     pub fn add_of_method(&self, method: NonZeroU32, sheet: &Sheet, out: &mut Metrics) {
-        self.add_with_days(method, sheet, out);
+        self.add_from(|month| month.manifest.method == method, None, sheet, out);
     }
 
-    /// The same, which returns the days that the baselines are made of.
+    /// The same for the release of a manifest, which returns the days that the baselines are made of.
     pub(crate) fn add_with_days(
         &self,
-        method: NonZeroU32,
+        manifest: &Manifest,
         sheet: &Sheet,
         out: &mut Metrics,
     ) -> BaselineDays {
-        self.add_from(|it| it.manifest.method == method, sheet, out)
+        self.add_from(|month| month.manifest.method == manifest.method, Some(manifest), sheet, out)
     }
 
     fn add_from(
         &self,
         is_alike: impl Fn(&&Publication) -> bool,
+        manifest: Option<&Manifest>,
         sheet: &Sheet,
         out: &mut Metrics,
     ) -> BaselineDays {
         let mut used = BaselineDays::default();
         let mut known = BTreeMap::<Slot<'_>, BTreeMap<Date, Estimate>>::new();
         let mut loaded = BTreeSet::<Date>::new();
-        for sheet in self.months.iter().filter(is_alike).map(|it| &it.sheet).chain([sheet]) {
-            loaded.extend(loaded_days(sheet).difference(&self.unusual));
+        let mut factors = BTreeMap::<Date, f64>::new();
+        let months = self.months.iter().filter(is_alike);
+        let months = months.map(|month| (&month.sheet, Some(&month.manifest)));
+        for (sheet, manifest) in months.chain([(sheet, manifest)]) {
+            let days = loaded_days(sheet);
+            let factor =
+                |day| manifest.map_or(1.0, |manifest| first_days::factor(manifest, day, false));
+            factors.extend(days.iter().map(|day| (*day, factor(*day))));
+            loaded.extend(days.difference(&self.unusual));
             for (slot, day, row) in published(sheet) {
                 known.entry(slot).or_default().extend(row.people.map(|it| (day, it)));
             }
@@ -72,9 +83,11 @@ impl Baselines {
             let earlier: Vec<Date> =
                 days_searched(day).filter(|day| loaded.contains(day)).take(WEEKS).collect();
             // A hidden week is not skipped, since that would raise the baseline.
-            let weeks: Option<Vec<Estimate>> =
-                earlier.iter().map(|it| days.get(it).copied()).collect();
-            let Some(Ok(weeks)) = weeks.map(<[Estimate; WEEKS]>::try_from) else { continue };
+            let on_this_footing = |week: &Date| {
+                Some(Ratio::from(*days.get(week)?).times(factors.get(week)? / factors.get(&day)?))
+            };
+            let weeks: Option<Vec<Ratio>> = earlier.iter().map(on_this_footing).collect();
+            let Some(Ok(weeks)) = weeks.map(<[Ratio; WEEKS]>::try_from) else { continue };
             let Some((baseline, uplift)) = uplift(people, weeks) else { continue };
             used.insert(day, earlier);
             let labels =
@@ -132,9 +145,9 @@ fn published(sheet: &Sheet) -> impl Iterator<Item = (Slot<'_>, Date, &Row)> {
 }
 
 /// The median of the weeks, and by how many per cent `people` exceed it; `None` if that has no upper limit.
-fn uplift(people: Estimate, mut weeks: [Estimate; WEEKS]) -> Option<(Ratio, Ratio)> {
-    weeks.sort_unstable_by_key(|it| it.value);
-    let baseline = Ratio::sum([weeks[1], weeks[2]].map(Ratio::from)).times(0.5);
+fn uplift(people: Estimate, mut weeks: [Ratio; WEEKS]) -> Option<(Ratio, Ratio)> {
+    weeks.sort_unstable_by(|one, other| one.value.total_cmp(&other.value));
+    let baseline = Ratio::sum([weeks[1], weeks[2]]).times(0.5);
     let Ratio { value, lo, hi } = Ratio::from(people).over(baseline)?.times(100.0);
     Some((
         baseline.rounded(0),
@@ -186,26 +199,45 @@ mod tests {
         }
     }
 
-    #[test]
-    fn a_month_of_another_method_is_in_no_baseline() {
-        let sheet = |days: &[&str]| {
-            let rows = days.iter().map(|it| ["t,M16,2026-", it, ",900,800,1000,A\n"].concat());
-            let header = "level,present_in,day,people,people_lo,people_hi,status\n".to_owned();
-            Sheet::from_csv((header + &rows.collect::<String>()).as_bytes()).unwrap()
-        };
+    fn sheet(days: &[&str]) -> Sheet {
+        let rows = days.iter().map(|it| ["t,M16,2026-", it, ",900,800,1000,A\n"].concat());
+        let header = "level,present_in,day,people,people_lo,people_hi,status\n".to_owned();
+        Sheet::from_csv((header + &rows.collect::<String>()).as_bytes()).unwrap()
+    }
+
+    /// Four Thursdays with 900 people each.
+    fn october() -> Publication {
         // It names no method, and so has the first.
         let manifest = serde_json::json!({
             "id": "", "product": "", "period": "", "snapshot": "", "unit": "", "floor": 50, "rho": "", "delta": "",
             "epsilon": 1.0, "epsilon_delta": 0.0, "marginals": [], "cells_released": 0, "cells_in_code_list": 0,
             "plan_hash": "", "policy_hash": "", "code_hash": "", "ledger_entry": "", "created": "", "files": {},
         });
-        let october = Publication {
+        Publication {
             path: std::path::PathBuf::new(),
             manifest: serde_json::from_value(manifest).unwrap(),
             sheet: sheet(&["10-08", "10-15", "10-22", "10-29"]),
             metrics: Metrics::default(),
-        };
-        let baselines = Baselines { months: vec![october], ..Baselines::default() };
+        }
+    }
+
+    #[test]
+    fn a_baseline_lacks_as_many_silent_phones_as_its_day() {
+        let (mut november, mut out) = (october().manifest, Metrics::default());
+        first_days::record(&mut november, ["2026-11-05".parse().unwrap()].into_iter(), 1);
+        let baselines = Baselines { months: vec![october()], ..Baselines::default() };
+        baselines.add_with_days(&november, &sheet(&["11-05"]), &mut out);
+        // With 4 spells a day, a first day lacks 30 people for each 100, so its 900 are as many as 1,170.
+        let [baseline, uplift] = [0, 1].map(|row| out.rows[row].value.unwrap().value);
+        assert!(
+            (baseline - 691.0).abs() < 1.0 && (uplift - 30.2).abs() < 0.2,
+            "{baseline} {uplift}"
+        );
+    }
+
+    #[test]
+    fn a_month_of_another_method_is_in_no_baseline() {
+        let baselines = Baselines { months: vec![october()], ..Baselines::default() };
         let figures = [1, 2].map(|method| {
             let mut out = Metrics::default();
             baselines.add_of_method(NonZeroU32::new(method).unwrap(), &sheet(&["11-05"]), &mut out);
@@ -226,7 +258,8 @@ mod tests {
         for weeks in [[1_000; 4], [600, 800, 1_200, 2_000], [1_000, 1_000, 1_000, 5_000]] {
             for (people, true_uplift) in [(1_000, 0.0), (3_000, 200.0)] {
                 let mut holds = || {
-                    let found = uplift(noisy(people), weeks.map(&mut noisy)).unwrap().1;
+                    let found =
+                        uplift(noisy(people), weeks.map(&mut noisy).map(Ratio::from)).unwrap().1;
                     (found.lo..=found.hi).contains(&true_uplift)
                 };
                 let held = (0..500).filter(|_| holds()).count();

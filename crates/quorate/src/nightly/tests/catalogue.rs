@@ -104,3 +104,20 @@ fn the_days_of_a_series_store_what_they_share_once_and_each_is_whole() {
         publication::Publication::read(&other).unwrap().manifest.files.contains_key("report.js")
     );
 }
+
+#[test]
+fn each_date_of_a_series_keeps_the_days_that_it_was_drawn_from() {
+    let (_root, site) = allocated(ANY_DAYS);
+    for (night, day) in [("08-02", "08-01"), ("08-03", "08-02")] {
+        site.arrives(night, &[day], 0);
+        run(&site.instance(), &at(night), Mode::Act).unwrap();
+    }
+    let folders = fs::read_dir(site.instance().releases_dir()).unwrap();
+    let read = |folder: fs::DirEntry| publication::Publication::read(&folder.path()).unwrap();
+    let parts: Vec<_> = folders.map(|folder| read(folder.unwrap()).manifest).collect();
+    let month = engine::publish::month::joined_manifest(&[&parts[0], &parts[1]]).unwrap();
+    let dates = month.period.parse::<publication::Period>().unwrap().days();
+    let factors: Vec<f64> =
+        dates.take(3).map(|date| publication::first_days::factor(&month, date, false)).collect();
+    assert!(factors[0] > factors[1] && factors[1] > 1.1 && factors[2] <= 1.0, "{factors:?}");
+}
