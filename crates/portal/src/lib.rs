@@ -36,6 +36,8 @@ use error::Result;
 use server::Service;
 use vault::instance::Instance;
 
+#[doc(hidden)]
+pub use cells::Precision;
 pub use door::{Demo, Simulated};
 use gazetteer::Gazetteer;
 pub use pages::area::{Drawing, Fitted, Wish, Zoning};

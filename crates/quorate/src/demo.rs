@@ -4,6 +4,7 @@
 //! done already is skipped when the demo runs again.
 
 mod distance;
+mod findings;
 mod folder;
 mod guests;
 mod operator;
@@ -84,7 +85,7 @@ pub fn prepare(demo: &Settings) -> Result<Shown> {
         publish_footfall(&instance, &policy, week)?;
     }
     let scores = distance::scores(&instance, &october, &publications)?;
-    let page = write_page(&instance, &policy, &publications, &scores)?;
+    let [stadium_district, _] = october.stadium_places()?;
     let summary = Summary::new(&summary::Parts {
         world: &october.world,
         months: earlier.iter().chain([&october]).map(|it| it.period().to_string()).collect(),
@@ -94,8 +95,10 @@ pub fn prepare(demo: &Settings) -> Result<Shown> {
         scores: &scores,
         policy: &policy,
         spent: read_ledger(&instance)?.spent(&october.period().to_string()),
+        findings: findings::of(&publications, &stadium_district)?,
         seconds: started.elapsed().as_secs(),
     });
+    let page = write_page(&instance, &policy, &publications, &scores, &summary)?;
     earlier.extend(last_year);
     Ok(Shown { summary, page, dir: demo.dir.clone(), instance, earlier, october, publications })
 }
@@ -162,12 +165,13 @@ fn draw_zone(instance: &Instance, stadium: &Sector) -> Result<()> {
     Ok(())
 }
 
-/// Writes the page of three releases, with the scores of all.
+/// Writes the page of three releases, with the scores and the cost of all.
 fn write_page(
     instance: &Instance,
     policy: &Policy,
     publications: &[Publication],
     scores: &[ProductScore],
+    summary: &Summary,
 ) -> Result<PathBuf> {
     let shown = publications.iter().filter(|it| distance::is_shown(&it.manifest.product));
     let publications: Vec<Publication> = shown.cloned().collect();
@@ -191,7 +195,9 @@ fn write_page(
     let page = instance.reports_dir().join("demo.html");
     let read = |it: &Publication| Weighted::read(&|it| fs::read(it), &it.path, &it.manifest);
     let weighted = publications.iter().map(read).collect::<Result<Vec<_>>>()?;
-    let overview = overview_weighted("What the network may say", &publications, &weighted, account);
+    let mut overview =
+        overview_weighted("What the network may say", &publications, &weighted, account);
+    summary.state_cost_in(&mut overview.headline);
     let html = report::render_with_scores(&overview, &serde_json::json!(scores));
     fs::write(&page, html).map_err(|cause| io_error("write", &page, &cause))?;
     Ok(page)

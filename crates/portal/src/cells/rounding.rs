@@ -9,6 +9,7 @@ pub struct Precision {
 impl Precision {
     /// The largest power of ten that fits four times into the nearer side of a range, and no finer than `decimals`.
     /// Rounding then moves a figure by an eighth of that side at most, and widens its range little.
+    #[must_use]
     pub fn of(value: f64, (lo, hi): (f64, Option<f64>), decimals: u8) -> Self {
         // A side of no width was cut off, at the floor or at 100 %, and says nothing about the error.
         let sides = [Some(value - lo), hi.map(|hi| hi - value)];
@@ -19,15 +20,19 @@ impl Precision {
     }
 
     /// The digits after the point.
+    #[must_use]
     pub fn decimals(self) -> usize {
         [0.5, 0.05, 0.005].into_iter().filter(|limit| self.step < *limit).count()
     }
 
+    /// The nearest number without finer digits.
+    #[must_use]
     pub fn nearest(self, value: f64) -> f64 {
         (value / self.step).round() * self.step
     }
 
     /// A range is rounded outwards, so that it never becomes too narrow.
+    #[must_use]
     pub fn outwards(self, (lo, hi): (f64, Option<f64>)) -> (f64, Option<f64>) {
         // Tenths are not exact in binary.
         const SLACK: f64 = 1e-9;

@@ -49,6 +49,91 @@ struct Part {
     published_id: Option<String>,
 }
 
+impl Part {
+    /// Its price, and a line for each of its tables.
+    fn tables(&self, policy: &Policy, period: Period) -> String {
+        let Self { product, cost, is_estimate, lines, published_id, .. } = self;
+        let mut text = String::new();
+        if let Some(id) = published_id {
+            let _ = writeln!(
+                text,
+                "{id} is published for the same days: releasing it again charges nothing, unless with --correct"
+            );
+        }
+        let about = if *is_estimate { "about " } else { "" };
+        let _ = writeln!(
+            text,
+            "{product} {period}: cost for each person {about}rho {}, delta {}\n{}",
+            cost.rho,
+            cost.delta,
+            policy::figures(lines)
+        );
+        let tables: Vec<&str> = lines.iter().map(|line| line.name.as_str()).collect();
+        let unplanned = policy.product(product).ok().and_then(|planned| planned.unplanned(&tables));
+        for remark in unplanned.into_iter().chain(self.warnings(policy)) {
+            let _ = writeln!(text, "{remark}\n");
+        }
+        text
+    }
+
+    /// Why it would publish nothing, or be refused.
+    fn warnings(&self, policy: &Policy) -> impl Iterator<Item = String> {
+        let refusal =
+            self.recut.as_ref().map(|why| format!("the release would be refused:\n{why}"));
+        empty(&self.lines, policy).into_iter().chain(refusal)
+    }
+
+    /// Its line of the overview.
+    fn line(&self) -> String {
+        let tables = || self.lines.iter().filter(|line| line.threshold().is_some());
+        let noise = span(tables().filter_map(Line::half_width).map(f64::round));
+        let thresholds = tables().filter_map(|line| u32::try_from(line.threshold()?).ok());
+        let shares = tables().filter_map(|line| Some(line.forecast.as_ref()?.shown));
+        let cost = match (&self.published_id, self.is_estimate) {
+            (Some(_), _) => "published".to_owned(),
+            (None, true) => format!("about {}", self.cost.rho),
+            (None, false) => self.cost.rho.to_string(),
+        };
+        overview_line([
+            self.product,
+            &cost,
+            &tables().count().to_string(),
+            &noise,
+            &span(thresholds.map(f64::from)),
+            &span(shares.map(|share| (100.0 * share).round())),
+        ])
+    }
+}
+
+/// One table of all products, after the warnings of any.
+fn overview(parts: &[Part], policy: &Policy) -> String {
+    let mut text = String::new();
+    for part in parts {
+        for warning in part.warnings(policy) {
+            let _ = writeln!(text, "{}: {warning}\n", part.product);
+        }
+    }
+    text += &overview_line(["product", "rho", "tables", "95% +-", "shown from", "will show, %"]);
+    text.extend(parts.iter().map(Part::line));
+    text + "\nNoise and thresholds are in people, from a product's best table to its worst. \
+            `quorate release plan PRODUCT` lists each table.\n"
+}
+
+fn overview_line([product, rho, tables, noise, threshold, shown]: [&str; 6]) -> String {
+    format!("{product:<20} {rho:>17} {tables:>7} {noise:>11} {threshold:>12} {shown:>13}\n")
+}
+
+/// The least and the greatest of some whole numbers, as `12-80`.
+fn span(numbers: impl Iterator<Item = f64>) -> String {
+    let mut numbers: Vec<f64> = numbers.collect();
+    numbers.sort_by(f64::total_cmp);
+    match numbers[..] {
+        [] => "-".to_owned(),
+        [least, .., greatest] if least < greatest => format!("{least}-{greatest}"),
+        [only, ..] => only.to_string(),
+    }
+}
+
 /// What plans are made of.
 pub struct Scope<'land> {
     pub period: Period,
@@ -160,31 +245,10 @@ impl PlanArguments {
             "products": parts.iter().map(product).collect::<Vec<_>>(),
         });
         output.result(&value, || {
-            let mut text = String::new();
-            for Part { product, cost, is_estimate, lines, recut, published_id, .. } in &parts {
-                let about = if *is_estimate { "about " } else { "" };
-                if let Some(id) = published_id {
-                    let _ = writeln!(
-                        text,
-                        "{id} is published for the same days: releasing it again charges nothing, unless with --correct"
-                    );
-                }
-                let _ = writeln!(
-                    text,
-                    "{product} {period}: cost for each person {about}rho {}, delta {}\n{}",
-                    cost.rho,
-                    cost.delta,
-                    policy::figures(lines)
-                );
-                let tables: Vec<&str> = lines.iter().map(|it| it.name.as_str()).collect();
-                let unplanned = policy.product(product).ok().and_then(|it| it.unplanned(&tables));
-                for why in unplanned.into_iter().chain(empty(lines, policy)) {
-                    let _ = writeln!(text, "{why}\n");
-                }
-                if let Some(recut) = recut {
-                    let _ = writeln!(text, "the release would be refused:\n{recut}\n");
-                }
-            }
+            let mut text = match &parts[..] {
+                [part] => part.tables(policy, period),
+                all => overview(all, policy),
+            };
             if has_estimates {
                 text.push_str("The first release of residents sets the other prices; release it alone to see them exactly.\n");
             }

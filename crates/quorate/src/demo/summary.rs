@@ -3,7 +3,7 @@
 use std::fmt::Write;
 use std::path::Path;
 
-use pages::report::{TruthRow, bound};
+use pages::report::{Headline, TruthRow, bound};
 use planning::policy::{self, Policy};
 use privacy::{Accountant, Budget, conversion};
 use publication::{Manifest, Publication};
@@ -35,6 +35,8 @@ pub struct Summary {
     distance: Vec<TruthRow>,
     /// The scores of all products, as the rehearsal has them.
     scores: Vec<ProductScore>,
+    /// Some of what the releases tell, in sentences.
+    findings: Vec<String>,
     seconds: u64,
 }
 
@@ -56,6 +58,7 @@ pub struct Parts<'demo> {
     pub scores: &'demo [ProductScore],
     pub policy: &'demo Policy,
     pub spent: Budget,
+    pub findings: Vec<String>,
     pub seconds: u64,
 }
 
@@ -85,77 +88,48 @@ impl Summary {
             left: Cost::of(left),
             distance: distance::of_shown_tables(parts.scores),
             scores: parts.scores.to_vec(),
+            findings: parts.findings.clone(),
             seconds: parts.seconds,
         }
     }
 
-    /// The summary for people.
-    pub fn to_text(&self, page: &Path) -> String {
-        let mut text = String::new();
-        self.operator(&mut text);
-        self.door(&mut text);
-        self.published(&mut text);
-        self.cost(&mut text);
-        let _ = writeln!(
-            text,
-            "\nEach table against the truth: {}   ({} s in all)",
-            page.display(),
-            self.seconds
-        );
-        text
+    /// Gives a page the cost of the whole month, so that it states the same ε as the terminal.
+    pub fn state_cost_in(&self, headline: &mut Headline) {
+        let Cost { rho, delta, epsilon, epsilon_delta } = &self.spent;
+        (headline.rho, headline.delta) = (rho.clone(), delta.clone());
+        (headline.epsilon, headline.epsilon_delta) =
+            (epsilon.unwrap_or(f64::INFINITY), *epsilon_delta);
     }
 
-    fn operator(&self, text: &mut String) {
-        let own = &self.simulated;
-        let _ = writeln!(
-            text,
-            "\nA simulated operator: {} SIMs in {}, {} days of {} (seed {})\n  \
-             {} events and {} web records in October, which the rest of this summary is about",
-            thousands(own.customers),
-            own.areas.join(" "),
+    /// The summary for people. It ends with the findings.
+    pub fn to_text(&self, page: &Path) -> String {
+        let operator = &self.simulated;
+        let figures: u64 = self.releases.iter().map(|release| release.cells_released).sum();
+        let mut text = format!(
+            "\nSimulated  {} SIMs in {}, {} days of {} (seed {}), in {} s\n\
+             Loaded     {} people in October; data/reports says which rows were left out, and why\n\
+             Published  {} products with {} groups, each of 50 people or more\n\
+             Cost       epsilon {} at delta {:.1e}, for each person and all these products together\n\
+             Truth      {} holds each table against what the simulated people did\n",
+            thousands(operator.customers),
+            operator.areas.join(" "),
             self.days,
             self.months.join(" and "),
             self.seed,
-            thousands(own.events),
-            thousands(own.web_records)
-        );
-    }
-
-    fn door(&self, text: &mut String) {
-        let count = |value: &Value| thousands(value.as_u64().unwrap_or(0));
-        let _ = writeln!(
-            text,
-            "\nLoaded: {} people. The folder data/reports says which rows were left out, and why.",
-            count(&self.loaded["people"]["total"])
-        );
-    }
-
-    fn published(&self, text: &mut String) {
-        let _ = writeln!(text, "\nPublished: cells of 50 people or more, with noise");
-        for it in &self.releases {
-            let (shown, all) = (thousands(it.cells_released), thousands(it.cells_measured()));
-            let _ = writeln!(text, "  {:<20} {shown:>8} of {all}", it.product);
-        }
-        let [all, covered] = TruthRow::intervals(&self.distance);
-        let _ = writeln!(
-            text,
-            "  Of {} intervals of residents, presence and web audience, {} contain the true value. The target is 95 in 100.",
-            thousands(all),
-            thousands(covered)
-        );
-    }
-
-    fn cost(&self, text: &mut String) {
-        let _ = writeln!(
-            text,
-            "\nWhat it cost each person: rho {}, delta {}: epsilon {} at delta {:.1e}\n  left for \
-             the month: rho {}, delta {}",
-            self.spent.rho,
-            self.spent.delta,
+            self.seconds,
+            thousands(self.loaded["people"]["total"].as_u64().unwrap_or(0)),
+            self.releases.len(),
+            thousands(figures),
             bound(self.spent.epsilon.unwrap_or(f64::NAN)),
             self.spent.epsilon_delta,
-            self.left.rho,
-            self.left.delta
+            page.display(),
         );
+        if !self.findings.is_empty() {
+            text.push_str("\nIn October, with 95 % ranges:\n");
+        }
+        for finding in &self.findings {
+            let _ = writeln!(text, "  {finding}");
+        }
+        text
     }
 }
