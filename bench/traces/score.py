@@ -280,7 +280,7 @@ def main() -> None:
     parser = diaries.arguments(__doc__, "quorate", "diaries")
     for name in "--stops", "--times", "--keep":
         parser.add_argument(name, type=Path)
-    for name in "--own", "--largest", "--homes", "--city":
+    for name in "--own", "--largest", "--homes", "--city", "--json":
         parser.add_argument(name, action="store_true")
     parser.add_argument("--peer", type=int, default=0)
     parser.add_argument("--district-km", type=float, default=5, help="the side of the inner districts")
@@ -293,7 +293,7 @@ def main() -> None:
     if options.times:
         times, phones = pd.read_csv(options.times), dealt(options.times)
         rates = times[times.minute < options.days * DAY].groupby("life").size() / options.days
-        print(f"{len(rates)} real series of events: mean {rates.mean():.1f} a day, median {rates.median():.1f}")
+        print(f"{len(rates)} real series of events: mean {rates.mean():.1f} a day, median {rates.median():.1f}", file=sys.stderr)
         diaries.events = lambda people, stops, masts, options: real_events(times, phones, stops, masts, options)
     people, stops = (
         real_lives(options, phones if options.own else dealt(options.stops))
@@ -308,7 +308,10 @@ def main() -> None:
         table = measure(root, people, stops, options)
         if options.peer:
             table["trackintel"] = pd.Series(peer(root / "raw", people, stops, options.peer))
-        print(table.astype({"true": int}).to_string(na_rep="", float_format="{:.2f}".format))
+        if options.json:
+            print(table.to_json(orient="index", double_precision=3))
+        else:
+            print(table.astype({"true": int}).to_string(na_rep="", float_format="{:.2f}".format))
 
 
 if __name__ == "__main__":

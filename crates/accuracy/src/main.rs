@@ -8,7 +8,7 @@ use std::process::ExitCode;
 
 use accuracy::score::{OF_PLACE, Score, ScoredCell, Scores, scored_cells};
 use accuracy::statements::{self, Tallies};
-use accuracy::{Result, World, fit};
+use accuracy::{Result, World, by_measure, fit, page};
 use clap::{Parser, ValueEnum};
 use estimator::{Basis, Model};
 
@@ -17,7 +17,7 @@ use estimator::{Basis, Model};
 struct Arguments {
     task: Task,
     /// The folders of the worlds.
-    #[arg(required = true)]
+    #[arg(required_if_eq_any = [("task", "score"), ("task", "statements"), ("task", "fit")])]
     worlds: Vec<PathBuf>,
     /// The file of constants, which `fit` rewrites.
     #[arg(long, default_value = "crates/estimator/src/constants.toml")]
@@ -35,6 +35,8 @@ enum Task {
     Statements,
     /// Choose the constants.
     Fit,
+    /// Record the scores of each measure, and write docs/accuracy.md; without worlds, from the last record.
+    Page,
 }
 
 fn main() -> ExitCode {
@@ -56,7 +58,23 @@ fn run(arguments: &Arguments) -> Result<()> {
         Task::Score => score(&worlds, &Model::parse(&text)?, arguments.figures),
         Task::Statements => score_statements(&worlds, &Model::parse(&text)?),
         Task::Fit => fit_to(&worlds, &text, &arguments.constants),
+        Task::Page => write_page(&worlds, &Model::parse(&text)?),
     }
+}
+
+fn write_page(worlds: &[World], model: &Model) -> Result<()> {
+    if let Some(world) = worlds.iter().find(|world| world.name.starts_with("fit-")) {
+        return Err(format!("constants were fitted to {}; name other worlds", world.name).into());
+    }
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+    let record = root.join("bench/accuracy.json");
+    if !worlds.is_empty() {
+        let scores = by_measure::record(worlds, model)?;
+        std::fs::write(&record, serde_json::to_string_pretty(&scores)? + "\n")?;
+    }
+    let record = serde_json::from_slice(&std::fs::read(record)?)?;
+    let traces = std::fs::read_to_string(root.join("bench/traces.json"))?;
+    Ok(std::fs::write(root.join("docs/accuracy.md"), page::render(&record, &traces)?)?)
 }
 
 fn fit_to(worlds: &[World], text: &str, constants: &Path) -> Result<()> {

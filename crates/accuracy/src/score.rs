@@ -16,7 +16,7 @@ use crate::world::Judged;
 use crate::{Result, World, float};
 
 /// Every number is taken as the floor at least.
-const FLOOR: f64 = 50.0;
+pub(crate) const FLOOR: f64 = 50.0;
 
 /// What a miss costs at 95 %: 2 / 0.05.
 pub(crate) const PRICE_OF_MISS: f64 = 40.0;
@@ -179,25 +179,29 @@ impl Score {
             });
             weighted.sum::<f64>() / total
         };
-        let mut widths: Vec<(f64, f64)> = cells
+        let widths = cells
             .iter()
             .map(|cell| (stated(cell), cell.weight))
-            .map(|(figure, weight)| ((figure.high - figure.low) / figure.value, weight))
-            .collect();
-        widths.sort_by(|(first, _), (second, _)| first.total_cmp(second));
-        let mut passed = 0.0;
-        let median = widths.into_iter().find(|(_, weight)| {
-            passed += weight;
-            passed >= total / 2.0
-        });
+            .map(|(figure, weight)| ((figure.high - figure.low) / figure.value, weight));
         Self {
             cells: cells.len(),
             score: mean(&|[_, low, high], truth| interval_score(low, high, truth)),
             hold: mean(&|[_, low, high], truth| f64::from((low..=high).contains(&truth))),
-            width: median.map_or(0.0, |(width, _)| width),
+            width: weighted_median(widths).unwrap_or_default(),
             found_over_true: mean(&|[value, ..], truth| value - truth).exp(),
         }
     }
+}
+
+/// The median of some numbers, each with its weight.
+pub(crate) fn weighted_median(numbers: impl Iterator<Item = (f64, f64)>) -> Option<f64> {
+    let mut numbers: Vec<(f64, f64)> = numbers.collect();
+    numbers.sort_by(|(first, _), (second, _)| first.total_cmp(second));
+    let (total, mut passed) = (numbers.iter().map(|(_, weight)| weight).sum::<f64>(), 0.0);
+    numbers.into_iter().find_map(|(number, weight)| {
+        passed += weight;
+        (passed >= total / 2.0).then_some(number)
+    })
 }
 
 pub(crate) fn interval_score(low: f64, high: f64, truth: f64) -> f64 {

@@ -8,6 +8,7 @@ use std::sync::Arc;
 use estimator::model::Origin;
 use estimator::{Basis, Cell, InMemory, Published, Table};
 use publication::dimension::Dimension;
+use publication::product::Properties;
 use publication::{Manifest, Publication, Weighted};
 use reference::{Geography, Level, Levels, System, Zone};
 use serde::Deserialize;
@@ -34,6 +35,14 @@ struct NewestTable {
     release: Manifest,
     basis: Basis,
     table: Rc<dyn Table>,
+}
+
+impl NewestTable {
+    fn has(&self, figure: &Figure) -> bool {
+        self.release.product == figure.product
+            && self.basis == figure.basis
+            && self.table.name() == figure.table
+    }
 }
 
 /// One column of one table.
@@ -171,6 +180,38 @@ impl World {
         (cells.clone().count() > 1).then(|| cells.map(|(_, value)| value).sum())
     }
 
+    /// The sum of a figure's true cells with a label, or else of all without `any`, which is a whole of its own.
+    pub(crate) fn true_total(&self, figure: &Figure, label: Option<(Dimension, &str)>) -> f64 {
+        let wanted = label.map(|(key, label)| format!("{}={label}", key.name()));
+        let whole = format!("={}", publication::ANY);
+        let is_counted = |labels: &str| match &wanted {
+            Some(wanted) => labels.split('|').any(|label| label == wanted),
+            None => !labels.split('|').any(|label| label.ends_with(&whole)),
+        };
+        let cells = self.truth.get(figure).into_iter().flatten();
+        cells.filter(|(labels, _)| is_counted(labels)).map(|(_, value)| value).sum()
+    }
+
+    /// Whether its people are the simulator's. Only that knows what all adults did.
+    pub(crate) fn is_simulated(&self) -> bool {
+        self.knows(Basis::Adults)
+    }
+
+    /// The figures with a truth and the keys of their tables: those of adults, where that truth is known. Adult residents
+    /// are the census's own, so of residents only the customers say anything.
+    pub(crate) fn figures_as_shown(&self) -> impl Iterator<Item = (&Figure, &[Dimension])> {
+        let is_shown = |figure: &&Figure| {
+            let of_adults = Figure { basis: Basis::Adults, ..(*figure).clone() };
+            let shows_adults = self.truth.contains_key(&of_adults)
+                && !Properties::of(&figure.product).is_base_of_weights;
+            (figure.basis == Basis::Adults) == shows_adults
+        };
+        self.truth.keys().filter(is_shown).filter_map(|figure| {
+            let newest = self.tables.iter().find(|newest| newest.has(figure))?;
+            Some((figure, newest.table.keys()))
+        })
+    }
+
     /// The truth of a cell in the month before, if it had anybody.
     pub(crate) fn truth_before<'label>(
         &self,
@@ -208,13 +249,8 @@ impl World {
     pub(crate) fn cells(&self) -> Result<Vec<Judged<'_>>> {
         let mut judged = Vec::new();
         for figure in self.truth.keys() {
-            for NewestTable { release, basis, table } in &self.tables {
-                if release.product != figure.product
-                    || *basis != figure.basis
-                    || table.name() != figure.table
-                {
-                    continue;
-                }
+            let tables = self.tables.iter().filter(|newest| newest.has(figure));
+            for NewestTable { release, table, .. } in tables {
                 let origin = Origin::new(release, table.name(), table.keys(), &figure.column);
                 let has_truth =
                     |label: &String| !publication::pools::is_pool(label) && label != "passer";

@@ -70,8 +70,11 @@ pub(crate) struct Counted {
 
 /// One measure divided by another.
 #[derive(Debug)]
-pub(crate) struct Quotient {
+#[non_exhaustive]
+pub struct Quotient {
+    /// The dividend.
     pub of: &'static Measure,
+    /// The divisor.
     pub over: &'static Measure,
     /// Whether the divisor is that of all sites together.
     pub over_all_sites: bool,
@@ -474,6 +477,28 @@ impl Measure {
     #[must_use]
     pub fn is_of_average_day(&self) -> bool {
         self.counted().over_days == OverDays::Mean
+    }
+
+    /// What it divides, unless it is counted.
+    #[must_use]
+    pub const fn quotient(&self) -> Option<&Quotient> {
+        match &self.formula {
+            Formula::Counted(_) => None,
+            Formula::Quotient(quotient) => Some(quotient),
+        }
+    }
+
+    /// Whether it takes cells from a column of a table with these keys, and prefers no other column of that product.
+    #[must_use]
+    pub fn is_best_read_from(&self, product: &str, column: &str, keys: &[Dimension]) -> bool {
+        let readings = self.counted().readings.iter();
+        let best =
+            readings.clone().find(|reading| reading.product == product && reading.fits(keys));
+        // A date has no average day, and its column comes after that one.
+        let of_date = readings
+            .filter(|_| keys.contains(&D::Day))
+            .find(|reading| reading.product == product && reading.needs == DAY);
+        of_date.or(best).is_some_and(|reading| reading.column == column)
     }
 
     /// Its cells, or those of its dividend.

@@ -7,6 +7,8 @@
 //! An address never spends budget: only the form under a question's prices does.
 
 mod fit;
+#[cfg(test)]
+mod manual_page;
 mod nearest;
 mod offers;
 mod question;

@@ -1,0 +1,88 @@
+//! Writes docs/accuracy.md: a row for each measure, from the recorded scores of worlds that no constant was fitted to.
+
+use std::collections::BTreeMap;
+use std::fmt::Write;
+
+use estimator::measure;
+use serde::{Deserialize, Serialize};
+
+use crate::by_measure::MeasureScore;
+
+const TEMPLATE: &str = include_str!("accuracy.md.in");
+
+/// The scores of each measure, by its name.
+pub type MeasureScores = BTreeMap<String, MeasureScore>;
+
+/// What `bench/accuracy.json` holds.
+#[derive(Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Record {
+    /// The names of the worlds.
+    pub worlds: Vec<String>,
+    /// In those whose people live real travel diaries.
+    pub diaries: MeasureScores,
+    /// In those of the simulator.
+    pub simulator: MeasureScores,
+}
+
+/// One figure of `bench/traces.json`, as found over true.
+#[derive(Deserialize)]
+struct OnRealPhones {
+    world: String,
+    figure: String,
+    quorate: f64,
+    trackintel: Option<f64>,
+}
+
+/// The page of a record, and of the text of `bench/traces.json`.
+///
+/// # Errors
+/// Another text than that file's.
+pub fn render(record: &Record, traces: &str) -> crate::Result<String> {
+    let (mut of_diaries, mut of_simulator, mut unscored) =
+        (String::new(), String::new(), Vec::new());
+    for name in measure::ALL.iter().map(|measure| measure.name) {
+        match (record.diaries.get(name), record.simulator.get(name)) {
+            (Some(score), _) => of_diaries += &row(name, score),
+            (None, Some(score)) => of_simulator += &row(name, score),
+            (None, None) => unscored.push(format!("`{name}`")),
+        }
+    }
+    let mut on_real_phones = String::new();
+    for OnRealPhones { world, figure, quorate, trackintel } in
+        serde_json::from_str::<Vec<_>>(traces)?
+    {
+        let peer = trackintel.map_or(String::new(), |found| format!("{found:.2} "));
+        writeln!(on_real_phones, "| {world} | {figure} | {quorate:.2} | {peer}|")?;
+    }
+    if unscored.is_empty() {
+        unscored.push("none".to_owned());
+    }
+    Ok(TEMPLATE
+        .replace("{diaries}\n", &of_diaries)
+        .replace("{simulator}\n", &of_simulator)
+        .replace("{unscored}", &unscored.join(", "))
+        .replace("{real phones}\n", &on_real_phones)
+        .replace("{worlds}", &record.worlds.join(" ")))
+}
+
+fn row(name: &str, score: &MeasureScore) -> String {
+    let MeasureScore { figures, error, found_over_true, width, hold, published } = *score;
+    let percent = |share: f64| format!("{:.0} %", 100.0 * share);
+    let [error, width, hold] = [error, width, hold].map(percent);
+    let published = published.map_or("as its parts".to_owned(), percent);
+    format!(
+        "| `{name}` | {error} | {found_over_true:.2} | {width} | {hold} | {published} | {figures} |\n"
+    )
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn the_page_is_what_the_records_say() {
+        let record = serde_json::from_str(include_str!("../../../bench/accuracy.json")).unwrap();
+        let page = super::render(&record, include_str!("../../../bench/traces.json")).unwrap();
+        let is_current = page == include_str!("../../../docs/accuracy.md");
+        assert!(is_current, "docs/accuracy.md is out of date; run  cargo xtask estimates page");
+    }
+}
