@@ -185,14 +185,15 @@ fn the_commands_of_readme_and_manuals_work() {
     run(&format!("{readme}\nPATH=\"$PATH:{}\"\n{reader}\n{script}", database.programs.display()));
 }
 
-/// README's first command serves until it is stopped, and `cargo xtask` runs this test.
+/// README's demo serves until it is stopped, and `cargo xtask` runs this test.
 #[test]
 #[ignore = "builds the optimised programs: cargo xtask check --slow --step manuals"]
 fn the_commands_that_build_or_attack_work() {
     let demo = commands_that(README, |it| it.starts_with("cargo demo"));
     let install = [README, "docs/audit.md"]
         .map(|page| commands_that(page, |it| it.starts_with("cargo install")))
-        .join("\n");
+        .join("\n")
+        .replace(" && quorate demo", "");
     let script = format!(
         "demo() {{ exec {demo}; }}\ninstall() {{\n{install}\n}}\nattack() {{\n{}\n}}\n{}",
         commands("docs/lab.md"),

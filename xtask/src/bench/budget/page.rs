@@ -28,7 +28,7 @@ simulated operators with customers all over Great Britain. Each entry is one noi
 For example, `1,591 (from 273, ± 80); 9 a month` says that 1,591 groups were published, that the smallest had 273 people, and that the median 95 % interval was ± 80 people.
 The reserve pays for 9 such questions a month. Each postcode area has that many for questions about its own residents.
 
-- *Accuracy* is what the question asked for (`quorate.within`). [The default](default-accuracy.md) pays only for what its groups need, and refuses a question that is expected to publish nothing.
+- *Accuracy* is what the question asked for (`quorate.within`). [The default](default-accuracy.md) pays only for what its groups need, and refuses a statement if all of it is expected to publish nothing.
 - Nothing was released before. A question that a release answers is free.
 - Near the threshold, intervals are wider than requested. They may also be wider in tables by site or place, because the price assumes a number of table cells for each person, whereas the noise follows the measured number.
 

@@ -32,7 +32,7 @@ Figures are means over the repeats; the result file has further scores.
 - `L` and `hard=L` keep at most L cells of a person. L was chosen with a look at such data, which an operator could not have. Sites by age also use half
   of it, which may suit Laplace noise better.
 - `measured=K` is what releases do: they keep K cells, and spend 15 % of the budget to [measure the bound](design/contributions.md). That adds error, and keeps
-  the coverage. `prior=K/M/N` adds lighter weights for cells above N people in an earlier release with bound M, whose cells have since changed by up to a half.
+  the coverage. `prior=K/M/N` adds noise factors for cells above N people in an earlier release with bound M, whose cells have since changed by up to a half.
 
 For one table with one cell a person, Laplace noise is narrower. Gaussian noise gains when many tables share a budget, which is not measured here.
 ";
