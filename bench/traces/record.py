@@ -31,7 +31,11 @@ WORLDS = [
     World(
         "the diaries in one city, whose network sees nothing outside",
         "--times sl-calls.csv --city --people 30000",
-        {"footfall": "footfall", "night homes": "night homes", "commuting, published pairs": "commuters in published pairs"},
+        {
+            "footfall": "footfall",
+            "night homes": "night homes",
+            "commuting, published pairs": "commuters in published pairs",
+        },
     ),
     World(
         "the diaries at Copenhagen's times, with half of all days silent",

@@ -293,7 +293,10 @@ def main() -> None:
     if options.times:
         times, phones = pd.read_csv(options.times), dealt(options.times)
         rates = times[times.minute < options.days * DAY].groupby("life").size() / options.days
-        print(f"{len(rates)} real series of events: mean {rates.mean():.1f} a day, median {rates.median():.1f}", file=sys.stderr)
+        print(
+            f"{len(rates)} real series of events: mean {rates.mean():.1f} a day, median {rates.median():.1f}",
+            file=sys.stderr,
+        )
         diaries.events = lambda people, stops, masts, options: real_events(times, phones, stops, masts, options)
     people, stops = (
         real_lives(options, phones if options.own else dealt(options.stops))
