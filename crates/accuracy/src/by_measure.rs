@@ -2,16 +2,32 @@
 //!
 //! A counted measure is scored on the cells of its best column, and a quotient on the estimator's answers.
 
+use std::collections::BTreeMap;
+
 use estimator::measure::{self, Quotient, Unit};
 use estimator::{Basis, Estimator, Measure, Model, Request};
 use publication::ANY;
 use publication::dimension::Dimension;
 use serde::{Deserialize, Serialize};
 
-use crate::page::{MeasureScores, Record};
 use crate::score::{FLOOR, weighted_median};
 use crate::world::Figure;
 use crate::{Result, World, float};
+
+/// The scores of each measure, by its name.
+pub type MeasureScores = BTreeMap<String, MeasureScore>;
+
+/// What `bench/accuracy.json` holds.
+#[derive(Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Record {
+    /// The names of the worlds.
+    pub worlds: Vec<String>,
+    /// In those whose people live real travel diaries.
+    pub diaries: MeasureScores,
+    /// In those of the simulator.
+    pub simulator: MeasureScores,
+}
 
 /// How near the figures of one measure are to their truth.
 #[derive(Clone, Copy, Serialize, Deserialize)]

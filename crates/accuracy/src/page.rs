@@ -1,29 +1,13 @@
 //! Writes docs/accuracy.md: a row for each measure, from the recorded scores of worlds that no constant was fitted to.
 
-use std::collections::BTreeMap;
 use std::fmt::Write;
 
 use estimator::measure;
-use serde::{Deserialize, Serialize};
+use serde::Deserialize;
 
-use crate::by_measure::MeasureScore;
+use crate::by_measure::{MeasureScore, Record};
 
 const TEMPLATE: &str = include_str!("accuracy.md.in");
-
-/// The scores of each measure, by its name.
-pub type MeasureScores = BTreeMap<String, MeasureScore>;
-
-/// What `bench/accuracy.json` holds.
-#[derive(Serialize, Deserialize)]
-#[non_exhaustive]
-pub struct Record {
-    /// The names of the worlds.
-    pub worlds: Vec<String>,
-    /// In those whose people live real travel diaries.
-    pub diaries: MeasureScores,
-    /// In those of the simulator.
-    pub simulator: MeasureScores,
-}
 
 /// One figure of `bench/traces.json`, as found over true.
 #[derive(Deserialize)]

@@ -9,7 +9,6 @@ mod of_stays;
 use crate::dimension::bands::{DISTANCES, PASSER, STAYERS};
 use crate::dimension::{ALL, Dimension, dayparts};
 use crate::estimate::{Estimate, Ratio};
-use crate::first_days;
 use crate::inference::Inference;
 use crate::view::{Measure, View};
 
@@ -61,7 +60,7 @@ pub struct Allowance {
     is_of_few_days: bool,
     /// A workplace must be seen on two days, so in less than a week far more are missed than commuters' factors allow for.
     lacks_a_week: bool,
-    /// For each date of a series, by its position in the month, the people who were not yet seen for each one who was.
+    /// For each date of a series, by its position in the month, the most people who were not yet seen for each one who was.
     not_yet_seen: [f32; 31],
     /// The keys that are census areas or hexagons. Postcode districts and authorities follow towns, but these are smaller or
     /// cut through them.
@@ -154,7 +153,7 @@ impl Allowance {
             self.shares(measure, bin)
         };
         let below = share(below).hypot(misplaced);
-        let missed = misplaced + self.not_yet_seen(bin) * (1.0 + first_days::ERROR);
+        let missed = misplaced + self.not_yet_seen(bin);
         let above = above.map(|it| share(it) + missed * (1.0 + share(it)));
         // A connection stays open for longer or shorter than somebody looks.
         let times = if measure == Some(Measure::Minutes) { 2.0 } else { 1.0 };

@@ -38,7 +38,8 @@ fn not_yet_seen(manifest: &Manifest) -> [f32; 31] {
     let period = manifest.series.as_ref().and_then(|_| manifest.period.parse::<Period>().ok());
     let mut odds = [0.0; 31];
     for (odds, date) in odds.iter_mut().zip(period.into_iter().flat_map(Period::days)) {
-        *odds = (first_days::factor(manifest, date, false) - 1.0) as f32;
+        *odds =
+            ((first_days::factor(manifest, date, false) - 1.0) * (1.0 + first_days::ERROR)) as f32;
     }
     odds
 }
