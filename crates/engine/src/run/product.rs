@@ -31,7 +31,7 @@ impl Run<'_> {
     /// returned unchanged. A series is charged once a month, and gets the loaded days that it lacks.
     ///
     /// # Errors
-    /// [`Error`] `P09` code lists that are not those of the series, other `P…` what the policy does not allow, `L…` what the budget or the ledger does not,
+    /// `Error` `P09` code lists that are not those of the series, other `P…` what the policy does not allow, `L…` what the budget or the ledger does not,
     /// `I05` a period that the vault does not hold, a fault when the machine fails. A fault after
     /// the charge leaves it in the ledger as abandoned; running again is a new charge.
     pub fn product(&self, product: &str, period: Period) -> Result<Outcome> {

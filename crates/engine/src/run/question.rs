@@ -124,7 +124,7 @@ impl Run<'_> {
     /// The answer of a question that was asked before, if there is one; waits for nobody and charges nothing.
     ///
     /// # Errors
-    /// A fault when it differs from what was published, or as [`ledger_error`].
+    /// A fault when it differs from what was published, or as `ledger_error`.
     pub fn answered(&self, plan: &PrivatePlan) -> Result<Option<Publication>> {
         let history = self.history()?;
         let folder = self.instance.answers_dir();
@@ -135,7 +135,7 @@ impl Run<'_> {
     /// The days that the same question was last answered for, where other ones were loaded then.
     ///
     /// # Errors
-    /// As [`ledger_error`].
+    /// As `ledger_error`.
     pub fn answered_for(&self, plan: &PrivatePlan) -> Result<Option<Days>> {
         let (history, folder) = (self.history()?, self.instance.answers_dir());
         PublishedIndex { disk: &Machine, releases: &folder, history: &history }.of_other_days(plan)
@@ -145,7 +145,7 @@ impl Run<'_> {
     /// reported only to callers who ask for that answer, and blocks no other.
     ///
     /// # Errors
-    /// A fault when one differs from what was published, or as [`ledger_error`].
+    /// A fault when one differs from what was published, or as `ledger_error`.
     pub fn answers(&self, plan: &PrivatePlan) -> Result<Vec<(Arc<Manifest>, Folder)>> {
         self.shared_answers(plan).map(Arc::unwrap_or_clone)
     }
@@ -204,7 +204,7 @@ impl Run<'_> {
     /// Refuses questions of a period that would together cost anybody more than its reserve or the partner has left.
     ///
     /// # Errors
-    /// [`Error`] `L06` or `L07` then; as [`ledger_error`].
+    /// [`Error`] `L06` or `L07` then; as `ledger_error`.
     pub fn affords(&self, period: Period, dues: &[Cost<'_>], partner: &Partner) -> Result<()> {
         let (history, month) = (self.history()?, period.to_string());
         let (reserve, share) = (self.policy.reserve, (partner.name.as_str(), partner.allowance));
@@ -246,7 +246,7 @@ impl Run<'_> {
     /// What is left of the reserve of a period to a partner, for questions about the people of `strata` or about everybody.
     ///
     /// # Errors
-    /// As [`ledger_error`].
+    /// As `ledger_error`.
     pub fn left(
         &self,
         (period, strata): (Period, Option<&Strata>),
@@ -260,7 +260,7 @@ impl Run<'_> {
     /// The question with its cells weighed by the newest release of its view, if the partner may read all of that; it costs the same.
     ///
     /// # Errors
-    /// A fault when that release differs from what was published, or as [`ledger_error`].
+    /// A fault when that release differs from what was published, or as `ledger_error`.
     pub fn weighed(&self, plan: &PrivatePlan, partner: &Partner) -> Result<PrivatePlan> {
         let reads_all = partner.places.is_none() && partner.authority.is_none();
         let product = planning::product::ALL.into_iter().find(|it| it.view == plan.view);

@@ -26,7 +26,7 @@ pub fn mappings(instance: &Instance) -> Result<Vec<Arc<Mapping>>> {
 /// The mobile country codes that its mappings take for the operator's own.
 ///
 /// # Errors
-/// As [`mappings`].
+/// As `mappings`.
 pub fn home_networks(instance: &Instance) -> Result<std::collections::BTreeSet<i64>> {
     Ok(mappings(instance)?.iter().flat_map(|mapping| mapping.home_mcc.clone()).collect())
 }

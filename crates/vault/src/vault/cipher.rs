@@ -1,7 +1,7 @@
 //! Encrypted tables: any range of bytes can be read and authenticated without the rest.
 //!
 //! The construction is STREAM (Hoang, Reyhanitabar, Rogaway and Vizár, 2015) over XChaCha20-Poly1305, as the crate
-//! `aead-stream` implements it. A file is [`MAGIC`], a random nonce, and the chunks, each with its tag. The chunk's
+//! `aead-stream` implements it. A file is `MAGIC`, a random nonce, and the chunks, each with its tag. The chunk's
 //! number, whether it is the last, and the table's name are authenticated: a file that was cut, reordered or put in the
 //! place of another does not decrypt. Source: docs/vault.md.
 
