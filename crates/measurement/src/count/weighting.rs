@@ -38,7 +38,7 @@ pub struct Constants([u16; GROUPS]);
 impl Constants {
     /// Those that give the true totals of real travel diaries (docs/place-accuracy.md); a calibration starts from them.
     pub const PRIOR: Self = Self([
-        2_200, 420, 1_000, 720, 150, 2_900, 120, 580, 340, 60, 3_100, 2_350, 1_250, 440, 350, 350,
+        2_200, 440, 1_050, 760, 160, 2_900, 130, 610, 360, 60, 3_100, 2_350, 1_250, 440, 350, 350,
     ]);
 
     /// Those of a published calibration.

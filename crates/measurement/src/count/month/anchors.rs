@@ -2,7 +2,8 @@
 //!
 //! An hour counts for the home 16 times from 20:00 to 07:00, else 4 times on a free day and once on a working day; and
 //! twice that if the place's mast serves the address. The workplace is the other place with most hours from 09:00 to
-//! 17:00 on working days, if it has two days and a third of all such hours. A home is firm if it has half of the
+//! 17:00 on working days, if it has two days and a third of all such hours. One day is enough for a phone that was hardly
+//! seen anywhere else in those hours, though not for a commuter. A home is firm if it has half of the
 //! hours by night, and 10 nights or half of the loaded ones. Whoever is hardly seen by night, or only on a few days, and has no
 //! address nearby, lives outside the geography. Proof: ../tally.md. Source: products §10.
 
@@ -20,6 +21,10 @@ use vault::stay::HOUR_STEPS;
 
 const NIGHTS_MIN: usize = 10;
 const WORKING_DAYS_MIN: usize = 2;
+
+/// Most who are away from home in working hours are at work. So one day shows a workplace, unless more than so many such
+/// hours speak against it.
+const WORKING_HOURS_ELSEWHERE_MAX: u32 = 1;
 
 /// In fewer days, many residents are seen only once, or only by day.
 const DAYS_TO_TELL_A_HOME: usize = 5;
@@ -169,9 +174,14 @@ impl Anchors {
         let work =
             seen().filter(|it| Some(*it) != home).min_by_key(|it| Reverse(hours[*it].at_work));
         // A commuter spends 30 % of the time there. A brief sighting counts for a whole hour, so a little more is asked.
-        let work = work.filter(|it| {
-            has(hours[*it].working_days, working_days.clamp(1, WORKING_DAYS_MIN))
-                && 3 * hours[*it].at_work >= all(|it| it.at_work)
+        let returns_to =
+            |place: usize| has(hours[place].working_days, working_days.clamp(1, WORKING_DAYS_MIN));
+        let work = work.filter(|&place| {
+            let there = hours[place].at_work;
+            let elsewhere = all(|it| it.at_work) - there;
+            there > 0
+                && 2 * there >= elsewhere
+                && (returns_to(place) || elsewhere <= WORKING_HOURS_ELSEWHERE_MAX)
         });
         let is_firm = home.is_some_and(|it| {
             has(hours[it].nights, NIGHTS_MIN.min(ground.days.len().div_ceil(2)))
@@ -186,9 +196,9 @@ impl Anchors {
             Anchor { sector: if is_address { address } else { it.sector }, ..it }
         });
         let work = work.and_then(anchor);
-        let is_commuter = home
-            .zip(work)
-            .is_some_and(|(home, work)| is_commute(home.mast, work.mast, sightings, network));
+        let is_commuter = home.zip(work).is_some_and(|(home, work)| {
+            returns_to(work.place) && is_commute(home.mast, work.mast, sightings, network)
+        });
         Self { home, work, address, is_firm, is_commuter, is_home_unseen }
     }
 
@@ -226,6 +236,11 @@ impl Anchors {
             .iter()
             .chain(&self.work)
             .any(|anchor| are_within(anchor.mast, mast, ECHO_M, &ground.network))
+    }
+
+    /// Whether a mast may serve the phone at the workplace.
+    pub(super) fn reaches_work(&self, mast: u32, ground: &Ground) -> bool {
+        self.work.is_some_and(|work| are_within(work.mast, mast, ECHO_M, &ground.network))
     }
 
     /// Whether a piece is at the home.

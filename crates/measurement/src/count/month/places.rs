@@ -3,7 +3,7 @@
 //! 1. A mast scores the time of its segments, and 30 minutes for each. In descending order, a free mast takes the free
 //!    ones within 750 m, and its neighbours.
 //! 2. A place where under a quarter of the segments are stays is an echo. It joins the greatest place before it that is
-//!    within 3 km, or two masts away.
+//!    within 3 km, or two masts away. So does a place that the phone often reaches from there without time to travel.
 //!
 //! Beyond 750 m, masts that serve the person at different hours stay apart. Say that mast A has 40 segments, 4 of them in
 //! working hours. B, 2 km away, has 6 brief ones at any hour: it is an echo of A. C, as near, has 6 brief ones that are
@@ -25,6 +25,13 @@ pub(super) const ECHO_M: f64 = 3_000.0;
 /// At the edge of a town, tiles touch those of the next town. So a neighbour counts only within so many times the
 /// spacing of masts at both ends, and a neighbour's neighbour within one more.
 const NEIGHBOUR_SPACINGS: f64 = 3.0;
+
+/// 1.5 km: whoever is seen so far away with no silence between has not walked there. The phone has changed its mast.
+const JUMP_M: f64 = 1_500.0;
+
+/// A place is an echo of another if they have one such jump for so many of its segments. A true trip seldom has events
+/// just before and just after it.
+const SEGMENTS_FOR_A_JUMP: usize = 4;
 
 /// Two masts serve at different hours if their shares of segments in working hours differ by so much, and by two
 /// standard errors.
@@ -88,6 +95,8 @@ pub struct Places {
     order: Vec<usize>,
     /// By the number of a mast, one more than its position among the sites; zero for all other masts.
     positions: Vec<u32>,
+    /// The leading sites at the two ends of each jump, ascending.
+    jumps: Vec<[usize; 2]>,
     /// By the number of a mast.
     spacings_m: Vec<f64>,
     /// The districts that any mast serves. A sensitive place may have shut the others.
@@ -103,6 +112,7 @@ impl Places {
             sites: Vec::new(),
             order: Vec::new(),
             positions,
+            jumps: Vec::new(),
             spacings_m: spacings_m(network),
             open_districts: served
                 .filter_map(|(sector, _)| ground.district(ground.spot(sector)))
@@ -114,6 +124,7 @@ impl Places {
     pub(super) fn find(&mut self, sightings: &mut [Sighting], network: &Network) {
         self.gather(sightings);
         self.absorb(network);
+        self.find_jumps(sightings, network);
         self.join_echoes(network);
         self.sites.push(Site { mast: OUTSIDE, leader: Some(self.sites.len()), ..Site::default() });
         for sighting in sightings {
@@ -208,11 +219,34 @@ impl Places {
         }
     }
 
+    fn find_jumps(&mut self, sightings: &[Sighting], network: &Network) {
+        self.jumps.clear();
+        for [last, next] in sightings.array_windows().filter(|[last, next]| last.end == next.start)
+        {
+            let leader = |sighting: &Sighting| {
+                let mast = Some(sighting.mast).filter(|mast| *mast != OUTSIDE)?;
+                self.sites[self.position(mast)?].leader
+            };
+            let Some((from, to)) = leader(last).zip(leader(next)) else { continue };
+            if from != to && !are_within(last.mast, next.mast, JUMP_M, network) {
+                self.jumps.push([from.min(to), from.max(to)]);
+            }
+        }
+    }
+
+    /// Whether the jumps between a place and a greater one are too many for trips.
+    fn often_jumps(&self, place: usize, greater: usize) -> bool {
+        let ends = [place.min(greater), place.max(greater)];
+        let jumps = self.jumps.iter().filter(|jump| **jump == ends).count();
+        SEGMENTS_FOR_A_JUMP * jumps >= index(self.sites[place].segments)
+    }
+
     fn join_echoes(&mut self, network: &Network) {
         let neighbours = |mast: u32| network.mast(mast).map_or(&[][..], |it| &it.near);
         for &at in self.order.iter().skip(1) {
             let own = self.sites[at];
-            if own.leader != Some(at) || 4 * own.stays >= own.segments {
+            let is_brief = 4 * own.stays < own.segments;
+            if own.leader != Some(at) || !is_brief && self.jumps.is_empty() {
                 continue;
             }
             let reaches = |mast: u32| {
@@ -226,6 +260,7 @@ impl Places {
             let greater = self.order[..own.rank].iter().copied().find(|&place| {
                 let greater = &self.sites[place];
                 greater.leader == Some(place)
+                    && (is_brief || self.often_jumps(at, place))
                     && reaches(greater.mast)
                     && !own.keeps_other_hours(greater)
             });

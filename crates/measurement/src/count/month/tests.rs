@@ -1,6 +1,7 @@
 //! Worked examples of months on a line of masts, 2 km apart: each is near its two neighbours, and has a district of its own.
 
 mod away;
+mod echoes;
 mod estimates;
 mod silences;
 

@@ -2,7 +2,8 @@
 //!
 //! (1) A silent night is spent at home, and so is the night after the last day.
 //! (2) Consecutive sightings at one place are one visit, whatever lies between.
-//! (3) A brief sighting is no visit if travel leaves no time for one, or if it lies on the way. (4) The person's coin
+//! (3) A brief sighting is no visit if travel leaves no time for one, if it lies on the way, or if it interrupts a day at
+//! work and its mast may serve there. (4) The person's coin
 //! draws each departure within the silence before the next visit; at night only where a sighting suggests it (`nights`),
 //! and that of a commute mostly at an hour that suits the person's other days (`usual_hours`).
 //! Guarantee: a visit is at a place where the person was seen. Proof: ../tally.md. Source: products §10.
@@ -46,6 +47,8 @@ pub struct Visit {
     /// None abroad.
     pub place: Option<usize>,
     is_sure: bool,
+    /// The mast of its first sighting; none for a night that is assumed.
+    mast: Option<u32>,
     pub trace: Trace,
     /// That of the way to it.
     pub trace_of_way: Trace,
@@ -78,9 +81,12 @@ impl Inference<'_> {
             for night in self.nights(&silence).filter(|_| self.went_home(last, next)) {
                 append(visits, night);
             }
-            if let Some(&Sighting { start, end, place, kind, .. }) = next {
+            if let Some(&Sighting { start, end, place, kind, mast, .. }) = next {
                 let is_sure = matches!(kind, SegmentKind::Stay | SegmentKind::Abroad);
-                append(visits, Visit::new(start..end, place, is_sure));
+                append(
+                    visits,
+                    Visit { mast: Some(mast), ..Visit::new(start..end, place, is_sure) },
+                );
             }
             last = next.or(last);
         }
@@ -92,6 +98,7 @@ impl Inference<'_> {
         sift(visits, false, |[before, own, next]| {
             let travel = self.travel(before.place, own.place) + self.travel(own.place, next.place);
             minutes(next.start - before.end) - travel >= minutes(STAY_STEPS_MIN.into())
+                && !self.is_echo_at_work([before, own, next])
         });
         sift(visits, true, |[before, own, next]| {
             let way = self.metres(before.place, own.place) + self.metres(own.place, next.place);
@@ -99,6 +106,13 @@ impl Inference<'_> {
                 || own.place == self.work()
                 || way > DETOUR * self.metres(before.place, next.place)
         });
+    }
+
+    /// Whether a glimpse between two visits to the workplace came through a mast that reaches there. A mast belongs to one
+    /// place all month, but one between home and work serves the phone at both.
+    fn is_echo_at_work(&self, [before, glimpse, next]: [&Visit; 3]) -> bool {
+        [before.place, next.place] == [self.work(); 2]
+            && glimpse.mast.is_some_and(|mast| self.anchors.reaches_work(mast, self.ground))
     }
 
     /// Extends the visits of some consecutive days over all time that travel leaves.
@@ -205,6 +219,7 @@ impl Visit {
             end: steps.end,
             place,
             is_sure,
+            mast: None,
             trace: Trace::Clear,
             trace_of_way: Trace::Clear,
         }
