@@ -23,12 +23,16 @@ SECTORS = Path(__file__).parents[2] / "crates/reference/pack/sectors.csv.gz"
 
 @dataclass(frozen=True)
 class Lives:
-    """`zones` gives the district and the authority of points; `init` has the geography's options of `quorate init`."""
+    """`zones` gives the district and the authority of points; `init` has the geography's options of `quorate init`.
+
+    `sectors` gives the rows of the built-in geography's sectors for points, if the world lies in it.
+    """
 
     people: pd.DataFrame
     stops: pd.DataFrame
     zones: Callable[[np.ndarray], tuple[pd.Categorical, pd.Categorical]]
     init: list[str]
+    sectors: Callable[[np.ndarray], pd.DataFrame] | None = None
 
 
 def write_events(folder: Path, options: Namespace, people: pd.DataFrame, stops: pd.DataFrame) -> None:
@@ -74,7 +78,13 @@ def by_postcodes(raw: Path, people: pd.DataFrame, stops: pd.DataFrame) -> Lives:
 
     postcodes = sectors.sector.to_numpy()[sector_of(people.home.to_numpy())] + "AA"
     pd.read_csv(raw / "customers.csv").assign(postcode=postcodes).to_csv(raw / "customers.csv", index=False)
-    return Lives(people, stops, lambda points: (districts[sector_of(points)], lads[sector_of(points)]), [])
+    return Lives(
+        people,
+        stops,
+        lambda points: (districts[sector_of(points)], lads[sector_of(points)]),
+        [],
+        lambda points: sectors.iloc[sector_of(points)],
+    )
 
 
 def in_leeds(folder: Path, options: Namespace, data: Path) -> Lives:

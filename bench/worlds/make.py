@@ -8,14 +8,17 @@ Without names, all worlds are made. They derive from other people's data:
 do not commit them. Needs duckdb, numpy, pandas, pyarrow and scipy.
 """
 
+import json
 import os
 import shutil
 import subprocess
 import sys
+from collections.abc import Callable
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
 import lives
+import numpy as np
 import pandas as pd
 import truth
 
@@ -51,12 +54,35 @@ PRODUCTS = [
     "present_population",
     "daily_presence",
 ]
+ZONE_PRODUCTS = ["zone_footfall", "zone_visitors"]
+
+# The radii of the zones in a world of postcodes, in metres.
+ZONE_RADII = [1000, 400, 1000, 400, 1500, 400, 1000, 400, 2500, 1000, 400, 1500]
+
+
+def add_zones(quorate: Callable[..., str], lived: lives.Lives) -> Callable[[np.ndarray], pd.Categorical] | None:
+    """Draws circles around the sectors that most people visit, as buyers would; returns the zone of points."""
+    if not (sectors := lived.sectors):
+        return None
+    away = lived.stops[lived.stops.point.values != lived.people.home.values[lived.stops.person]]
+    zone_of: dict[str, str] = {}
+    radii = list(ZONE_RADII)
+    for sector, latitude, longitude in sectors(away.point.to_numpy()).value_counts(["sector", "lat", "lon"]).index:
+        if not radii:
+            break
+        circle = ["zones", "add", sector, "--json", "--snap", "--circle", f"{latitude},{longitude},{radii[0]}"]
+        if sector in zone_of or zone_of.keys() & json.loads(quorate(*circle, "--dry-run"))[0]["sectors"]:
+            continue
+        zone_of |= dict.fromkeys(json.loads(quorate(*circle))[0]["sectors"], sector)
+        radii.pop(0)
+    names = [*sorted(set(zone_of.values())), "elsewhere"]
+    return lambda points: pd.Categorical(sectors(points).sector.map(zone_of).fillna("elsewhere"), names)
 
 
 def make(program: Path, data: Path, world: Path, scratch: Path) -> None:
-    def quorate(*words: str | Path) -> None:
+    def quorate(*words: str | Path) -> str:
         environment = os.environ | {"XDG_STATE_HOME": str(scratch / "state")}
-        subprocess.run([program, *words], env=environment, check=True, stdout=subprocess.DEVNULL)
+        return subprocess.run([program, *words], env=environment, check=True, stdout=subprocess.PIPE, text=True).stdout
 
     kind, *words = WORLDS[world.name].split()
     world.mkdir(parents=True)
@@ -78,6 +104,7 @@ def make(program: Path, data: Path, world: Path, scratch: Path) -> None:
     lived = {"diaries": lives.in_model_town, "leeds": lives.in_leeds}[kind](scratch, options, data)
     folder = ["--config", str(scratch / "data/quorate.toml")]
     quorate("init", scratch / "data", *lived.init)
+    own_zones = add_zones(lambda *words: quorate(*folder, *words), lived)
     lives.district_middles(lived).to_csv(world / "districts.csv")
     events = (scratch / "raw/events").rename(scratch / "events")
     months = {"cells-before.csv": range(options.days_before), "cells.csv": range(options.days_before, options.days)}
@@ -91,9 +118,15 @@ def make(program: Path, data: Path, world: Path, scratch: Path) -> None:
             day.rename(delivery / "events" / day.name)
         quorate(*folder, "ingest", delivery)
         quorate(*folder, "release", "run", "--all", "--period", month, "--partial")
-        db = truth.database(lived, days)
-        releases = [release for product in PRODUCTS for release in scratch.glob(f"data/releases/{product}-{month}-*")]
-        cells = pd.concat(table for release in releases for table in truth.true_cells(db, release, days))
+        databases = dict.fromkeys(PRODUCTS, truth.database(lived, days))
+        if own_zones:
+            databases |= dict.fromkeys(ZONE_PRODUCTS, truth.database(lived, days, own_zones))
+        cells = pd.concat(
+            table
+            for product, db in databases.items()
+            for release in scratch.glob(f"data/releases/{product}-{month}-*")
+            for table in truth.true_cells(db, release, days)
+        )
         cells[["product", "table", "measure", "labels", "counts", "value"]].to_csv(world / file, index=False)
     shutil.copytree(scratch / "data/releases", world / "releases")
 

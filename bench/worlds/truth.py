@@ -1,7 +1,7 @@
 """The true cells of published tables, counted from people's real stays by the definitions of docs/spec/products.md."""
 
 import json
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from pathlib import Path
 
 import duckdb
@@ -13,6 +13,8 @@ from lives import Lives, diaries
 TWO_WAY = ["district_flow_day_type", "district_flow_day_type_purpose"]
 # Diaries have no postcode areas, and no sectors to measure rings from.
 KEYS_WITHOUT_TRUTH = {"area", "home_distance"}
+# It counts the hour at which a visit began.
+TABLES_WITHOUT_TRUTH = {"zone_arrivals"}
 
 
 def band(value: str, bands: dict[str, float]) -> str:
@@ -20,21 +22,28 @@ def band(value: str, bands: dict[str, float]) -> str:
     return f"CASE {cases} END"
 
 
-def database(lives: Lives, days: range) -> duckdb.DuckDBPyConnection:
-    """Has a table for each kind of row that a product counts. Times are minutes, and `d` is the day from 0."""
+def database(
+    lives: Lives, days: range, own_zones: Callable[[np.ndarray], pd.Categorical] | None = None
+) -> duckdb.DuckDBPyConnection:
+    """Has a table for each kind of row that a product counts. Times are minutes, and `d` is the day from 0.
+
+    With `own_zones`, people stay in those and not in districts; their homes remain districts.
+    """
     first, last = days.start * diaries.DAY, days.stop * diaries.DAY
     stops = lives.stops.assign(start=lives.stops.start.clip(first, last), end=lives.stops.end.clip(first, last))
     people, stays = lives.people, stops[stops.end - stops.start >= 14.99]
     person, point = stays.person.values, stays.point.values
     place, place_lad = lives.zones(point)
     (home, home_lad), (work, work_lad) = lives.zones(people.home.values), lives.zones(people.work.values)
-    works = people.commutes.values[person]
+    works, home_place, work_place = people.commutes.values[person], home, work
+    if own_zones:
+        place, home_place, work_place = map(own_zones, (point, people.home.values, people.work.values))
 
     def first_that_holds(tests: list[np.ndarray], names: list[str]) -> pd.Categorical:
         return pd.Categorical.from_codes(np.select(tests, [0, 1], 2), names)
 
     at_home, at_work = point == people.home.values[person], works & (point == people.work.values[person])
-    in_own_district = [place == home[person], works & (place == work[person])]
+    in_own_district = [place == home_place[person], works & (place == work_place[person])]
     stay = {"person": person, "arrives": stays.start.values, "leaves": stays.end.values}
     stay |= {"x": point.real, "y": point.imag, "present_in": place, "present_lad": place_lad}
     stay |= {"district": home[person], "lad": home_lad[person]}
@@ -98,18 +107,21 @@ def rows_of(product: str, table: str, by: list[str]) -> str:
 def true_cells(db: duckdb.DuckDBPyConnection, release: Path, days: range) -> Iterator[pd.DataFrame]:
     """The rows of `cells.csv` for each table of a release that publishes anything."""
     manifest = json.loads((release / "manifest.json").read_text())
-    product, weekdays = manifest["product"], (np.array(days) % 7 < 5).sum()
+    # A product of zones counts as that of districts does.
+    product, weekdays = manifest["product"].removeprefix("zone_"), (np.array(days) % 7 < 5).sum()
     data = pd.read_csv(release / "data.csv", dtype=str, keep_default_na=False)
     data.columns = [name.replace("msoa", "district") for name in data.columns]
     derived = {
         "day": f"DATE '{diaries.FIRST_DAY:%F}' + d::INT",
         "day_type": "if(d % 7 < 5, 'weekday', 'weekend')",
         "daypart": band("60 * hour", diaries.DAYPARTS),
+        "zone": "present_in",
+        "zone_segment": "segment",
     }
     for table in manifest["marginals"]:
         published = data[(data.level == table["name"]) & data.people.str.isdigit()]
         by = [key for key in data.columns[1 : data.columns.get_loc("people")] if (published[key] != "all").any()]
-        if not by or KEYS_WITHOUT_TRUTH & set(by):
+        if not by or KEYS_WITHOUT_TRUTH & set(by) or table["name"] in TABLES_WITHOUT_TRUTH:
             continue
         rows = rows_of(product, table["name"].replace("msoa", "district"), by)
         count = "count(*) / 2" if rows == "two_way" else "count(*)"
@@ -130,4 +142,4 @@ def true_cells(db: duckdb.DuckDBPyConnection, release: Path, days: range) -> Ite
         labels = true[by].astype(str).to_numpy()
         true["labels"] = ["|".join(f"{key}={label}" for key, label in zip(by, row, strict=True)) for row in labels]
         cells = true.melt("labels", measures, "measure", "value")
-        yield cells.assign(product=product, table=table["name"], counts="customers")
+        yield cells.assign(product=manifest["product"], table=table["name"], counts="customers")

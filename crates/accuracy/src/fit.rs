@@ -24,6 +24,12 @@ const WEIGHT_OF_QUOTIENTS: f64 = 0.5;
 /// An error that all cells of a world share is drawn once in each world, and a few worlds cannot show it to be smaller.
 const SPREAD_MIN: f64 = 0.04;
 
+/// Most worlds take the lengths of their trips from one survey, and so agree more than towns do.
+const SPREAD_OF_KILOMETRES_MIN: f64 = 0.08;
+
+/// A constant keeps its value unless a move lowers the loss by this share. One that few cells bear on would follow their noise.
+const GAIN_MIN: f64 = 2e-4;
+
 /// A cell as the fit needs it.
 struct Sample {
     traits: Traits,
@@ -163,7 +169,11 @@ fn descend(
     }
     for span in SPANS {
         for (table, key) in &moved {
-            let least_value = if *table == "spread" { SPREAD_MIN } else { 0.0 };
+            let least_value = match (*table, key.as_str()) {
+                ("spread", "kilometres") => SPREAD_OF_KILOMETRES_MIN,
+                ("spread", _) => SPREAD_MIN,
+                _ => 0.0,
+            };
             for step in [1.0, -1.0, 0.5, -0.5, 0.25, -0.25] {
                 let (mut tried, value) = (
                     constants.clone(),
@@ -173,9 +183,9 @@ fn descend(
                 let model = Model::parse(&tried.to_string())
                     .ok()
                     .filter(|_| value >= least_value || CORRECTIONS.contains(table));
-                // A constant that no world bears on keeps its value.
-                if let Some(lower) =
-                    model.map(|model| loss(&model)).filter(|lower| *lower < least - 1e-9)
+                if let Some(lower) = model
+                    .map(|model| loss(&model))
+                    .filter(|lower| *lower < least * (1.0 - GAIN_MIN))
                 {
                     (*constants, least) = (tried, lower);
                 }

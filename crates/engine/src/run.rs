@@ -42,6 +42,7 @@ pub mod upgrade;
 mod wanted_rows;
 mod weighers;
 mod weights;
+mod zone_masts;
 mod zones;
 
 #[cfg(test)]

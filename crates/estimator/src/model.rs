@@ -96,6 +96,8 @@ struct Detail {
     chance: f64,
     #[serde(default)]
     present_by_day: f64,
+    #[serde(default)]
+    zone: f64,
 }
 
 /// The table `adjustment`.
@@ -110,6 +112,10 @@ struct Adjustment {
     footfall: f64,
     #[serde(default)]
     short_trips: f64,
+    #[serde(default)]
+    zone: f64,
+    #[serde(default)]
+    zone_people: f64,
 }
 
 /// The table `chosen`.
@@ -119,6 +125,7 @@ pub(crate) struct Chosen {
     pub group: f64,
     pub kind_of_place: f64,
     pub kind_of_town: f64,
+    pub lone_centre: f64,
     pub drift: f64,
     pub size_of_change: f64,
     pub picked_change: f64,
@@ -236,9 +243,15 @@ impl Model {
         Some(with_error_of_weights(left_out::corrected(quantity, origin, cell), origin, cell))
     }
 
-    /// What a count is multiplied by, for the people whom no event shows.
+    /// What a count is multiplied by, for the people whom no event shows, or shows beyond the border of a small zone.
     #[must_use]
     pub fn factor(&self, traits: &Traits) -> f64 {
+        let Adjustment { zone, zone_people, .. } = self.adjustment;
+        let at_border = zone + if traits.is_of_different_visitors { zone_people } else { 0.0 };
+        self.factor_of_silences(traits) * (at_border * traits.border_share).exp()
+    }
+
+    fn factor_of_silences(&self, traits: &Traits) -> f64 {
         if traits.has_short_trips {
             return 1.0 + self.adjustment.short_trips;
         }
@@ -287,6 +300,7 @@ impl Model {
             pair,
             chance,
             present_by_day,
+            zone,
         } = *if traits.kind.is_weighted() { &self.weighted } else { &self.seen };
         let variance =
             |applies: bool, deviation: f64| if applies { deviation * deviation } else { 0.0 };
@@ -312,6 +326,7 @@ impl Model {
             of_kind * (1.0 - lasting_share - cell_share - passing_share).max(0.0),
             of_kind * (lasting_share + variance(traits.cuts_through_town, district))
                 + variance(traits.is_in_small_place, small_place)
+                + (zone * traits.border_share).powi(2)
                 + variance(is_of_visitors, self.chosen.kind_of_place / Z95),
             // A band errs partly alike in all places, and partly in its own way in each.
             of_band / 2.0,
@@ -377,6 +392,11 @@ impl Model {
         if traits.has_short_trips {
             quantity =
                 quantity.with_factor_error(Source::named("short trips"), self.chosen.kind_of_town);
+        }
+        // The fit has only errors that go both ways.
+        if traits.is_of_different_visitors {
+            let lost = (self.chosen.lone_centre * traits.border_share).exp_m1() * value;
+            quantity = quantity.with_error(traits.sources[1].of("lone centre"), 0.0, lost);
         }
         quantity
     }

@@ -7,3 +7,4 @@ mod operator;
 mod requests;
 mod totals_and_rates;
 mod unknown_age;
+mod zones;

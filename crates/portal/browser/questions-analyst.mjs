@@ -61,12 +61,12 @@ export const questions = {
     await offer.getByRole("radio").check();
     await press(page, "Ask at this price");
     // Prepaid customers have a row without a district.
-    const rows = (await answerOf(page)).filter(it => it.district && Number(it.people)), residents = demo.truthFile("residents.csv").map(Object.values);
+    const rows = (await answerOf(page)).filter(it => it.district && Number(it.people)), addresses = demo.truthFile("addresses.csv");
     assert(Math.abs(100 * rows.length / 7 - expected) <= 20, `${rows.length} of 7 districts, but ${expected} % were expected`);
     for (const { district, people, people_lo, people_hi } of rows) {
-      const own = residents.filter(([sector, gender, age]) => sector.startsWith(district) && gender === "F" && ["18-24", "25-34"].includes(age));
+      const women = addresses.filter(it => it.district === district && it.gender === "F" && ["18-24", "25-34"].includes(it.age_band));
       assert(people_hi - people <= 205);
-      demo.holds({ value: Number(people), lo: Number(people_lo), hi: Number(people_hi) }, sum(own, 3));
+      demo.holds({ value: Number(people), lo: Number(people_lo), hi: Number(people_hi) }, sum(women, "customers"));
     }
     return `${expected} % of groups expected, and ${rows.length} of 7 published at the promised accuracy`;
   },

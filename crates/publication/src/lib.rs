@@ -49,6 +49,8 @@ mod view;
 mod web_method;
 mod weighted;
 mod word;
+#[doc(hidden)]
+pub mod zone_masts;
 
 pub use estimate::{Estimate, Ratio};
 pub use folder::Publication;

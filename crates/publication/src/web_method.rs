@@ -191,6 +191,7 @@ impl Manifest {
                 .contains(&key.as_str())
                 && !key.starts_with(crate::locale::PREFIX)
                 && !key.starts_with(crate::first_days::PREFIX)
+                && !key.starts_with(crate::zone_masts::PREFIX)
         });
         lists
     }

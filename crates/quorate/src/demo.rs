@@ -212,7 +212,7 @@ pub fn serve(shown: Shown, port: u16, output: &Output) -> Result<()> {
     simulated.check(&instance)?;
     let twin = guests::twin(&dir, &publications)?;
     let [district, lad] = october.stadium_places()?;
-    // The budget of a small operator buys daily figures for authorities only.
+    // The budget of a small operator buys daily figures for local authorities only.
     let daily = publications.iter().find(|it| it.manifest.product == "daily_presence");
     let is_by_district = daily.is_some_and(|it| it.sheet.keys.contains(&Dimension::PresentIn));
     let crowd = if is_by_district {

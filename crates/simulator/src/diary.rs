@@ -26,6 +26,8 @@ pub(crate) struct Diary {
     pub home: usize,
     /// Whether the person lives beyond the land, and has stays only on days in town.
     pub is_outsider: bool,
+    /// Whether the customer record has the home's postcode.
+    pub has_address: bool,
     /// None unless the person went to work or to study on one of the days.
     pub work: Option<usize>,
     /// The adults for whom this customer stands.
@@ -101,6 +103,7 @@ impl Diary {
             age_band,
             home: spot_of(life.world.seed, phone.account, phone.home),
             is_outsider: phone.tie == Tie::Outsider,
+            has_address: !matches!(phone.tie, Tie::Prepaid | Tie::Outsider),
             work: None,
             adults: f64::from(thousandths) / 1_000.0,
             consents: phone.consent,

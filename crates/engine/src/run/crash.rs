@@ -145,6 +145,7 @@ impl<'codes> World<'codes> {
             markings: 0,
             locale: std::collections::BTreeMap::new(),
             days_of_night_homes: None,
+            zone_masts: publication::zone_masts::ZoneMasts::new(),
             calibrated: super::calibration::Calibrated::Before(None),
             synthetic: false,
             records: String::new(),

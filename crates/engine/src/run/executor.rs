@@ -83,6 +83,8 @@ pub(super) struct Executor<'executor> {
     pub locale: std::collections::BTreeMap<String, String>,
     /// From how many days a product took the homes of customers without an address.
     pub days_of_night_homes: Option<usize>,
+    /// The masts of the zones that the plan names.
+    pub zone_masts: publication::zone_masts::ZoneMasts,
     /// Whether the people were simulated.
     pub synthetic: bool,
     /// The version of the customer records.
@@ -317,6 +319,10 @@ impl Executor<'_> {
         manifest.codes_hash.extend(self.locale.clone());
         self.days_of_night_homes.inspect(|days| manifest.record_night_homes(*days));
         corrections::record(corrected_by, manifest);
+        // An answer that extends one of an earlier program keeps the corrections that it had.
+        if corrected_by == Some(corrections::VERSION) {
+            publication::zone_masts::record(manifest, &self.zone_masts);
+        }
     }
 
     /// Lays out what was drawn, and completes its manifest. A sheet that lacks its hidden cells comes with their grid.

@@ -7,7 +7,7 @@ use publication::dimension::bands::STAYERS;
 use publication::dimension::{DAY_TYPES, Dimension, dayparts};
 use publication::model::Role;
 use publication::product::Rows;
-use publication::{Measure, View};
+use publication::{Manifest, Measure, View, zone_masts};
 use reference::DayKind;
 use serde::{Deserialize, Serialize};
 
@@ -60,8 +60,12 @@ pub struct Traits {
     pub customers: f64,
     /// The source of each part of its error.
     pub sources: [Source; PARTS],
+    /// How much of an own zone lies at its border: one over the root of its masts. Zero in other places.
+    pub(super) border_share: f64,
     pub(super) is_banded: bool,
     pub(super) is_dated: bool,
+    /// Whether it counts the different visitors of all days and hours.
+    pub(super) is_of_different_visitors: bool,
     pub(super) is_timed: bool,
     pub(super) is_in_district: bool,
     pub(super) cuts_through_town: bool,
@@ -105,6 +109,9 @@ const FIRST_FITTED_METHOD: u32 = 3;
 /// A workplace must be seen on two days, so in less than a week far more are missed than was fitted.
 const DAYS_TO_FIND_WORKPLACES: usize = 7;
 
+/// No smaller zone was fitted, and corrections grow no further.
+const ZONE_MASTS_MIN: f64 = 2.0;
+
 const WORKING_DAYS: &str = "working days";
 
 /// The labels of a cell.
@@ -129,6 +136,13 @@ impl Labels<'_> {
 
     fn places(&self) -> impl Iterator<Item = (Dimension, &String)> {
         self.keys.iter().copied().zip(self.labels).filter(|(key, _)| is_place(*key))
+    }
+
+    /// The masts of the smallest zone that it names, or else of those that its question counts as one place.
+    fn zone_masts(&self, release: &Manifest) -> Option<f64> {
+        let zones = self.places().filter(|(key, _)| key.is_zone());
+        let of_named = zones.filter_map(|(_, zone)| zone_masts::of(release, zone)).reduce(f64::min);
+        of_named.or_else(|| zone_masts::of_all(release))
     }
 
     /// Of two places of one level, whether they are the same.
@@ -159,6 +173,7 @@ impl Traits {
         let is_in_district = is_by_mast && labels.places().any(|(key, _)| is_district(key));
         let has_hexagons = release.levels.get("lad").is_some_and(|name| name.starts_with("h3_"));
         let is_in_zone = labels.places().any(|(key, _)| key.is_zone());
+        let zone_masts = labels.zone_masts(release).filter(|_| is_by_mast);
         let method = Source::named("method").of(kind.family());
         let is_band = |key: Dimension| BANDS.contains(&key);
         let is_where_seen = |key: Dimension| is_place(key) && !key.is_home();
@@ -186,11 +201,15 @@ impl Traits {
                 origin.source(method.of("passing").of(&release.period), cell, |key| !is_group(key)),
                 origin.source(method.of("group"), cell, |key| key != Dimension::Day),
             ],
+            border_share: zone_masts.map_or(0.0, |masts| masts.max(ZONE_MASTS_MIN).sqrt().recip()),
             is_banded: is_of_movement
                 && origin.keys.iter().any(|key| {
                     is_band(*key) && !matches!(key, Dimension::Hour | Dimension::Daypart)
                 }),
             is_dated: day.is_some(),
+            is_of_different_visitors: kind.counts_different_visitors()
+                && day.is_none()
+                && hour.is_none(),
             is_timed: hour.is_some(),
             is_in_district,
             cuts_through_town: is_in_district
@@ -209,8 +228,8 @@ impl Traits {
             is_present_by_day: inference.view == View::Present
                 && labels.of(Dimension::PresentIn).is_some()
                 && labels.hour().is_some_and(|hour| BUSY_HOURS.contains(&hour)),
-            // Census areas, hexagons and drawn zones are hardly larger than what a mast serves.
-            is_in_small_place: is_by_mast && (has_hexagons || is_in_zone)
+            // Census areas and hexagons are hardly larger than what a mast serves, and so may be a zone of unknown size.
+            is_in_small_place: is_by_mast && zone_masts.is_none() && (has_hexagons || is_in_zone)
                 || is_in_district && !release.levels.is_empty(),
             // A home and a workplace are each found from many days.
             is_of_pair: is_in_district
@@ -329,6 +348,11 @@ impl Kind {
                 | Self::DifferentVisitors
                 | Self::Commuters
         )
+    }
+
+    /// Whether its figures are different people who need not live or work in the place.
+    const fn counts_different_visitors(self) -> bool {
+        matches!(self, Self::AllSeen | Self::AwaySeen | Self::DifferentVisitors)
     }
 
     /// Kinds of one family err together: kilometres are those of the trips that were found.

@@ -2,6 +2,7 @@
 //!
 //! `cells.csv` has a row for each cell and figure of a published table, with labels such as `present_in=LU1|day=2026-10-07`.
 //! `crowd.csv` has the people of the first cup match by home, age and gender, and `shared.csv` those who stayed in both of two districts.
+//! `addresses.csv` has the people whose customer record names their home.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -25,7 +26,7 @@ pub fn score_and_keep_truth(
     folders: &[PathBuf],
     to: &Path,
 ) -> Result<Vec<ProductScore>, ScoreError> {
-    let [mut crowd, mut shared] = <[Counts<'_>; 2]>::default();
+    let [mut crowd, mut shared, mut addresses] = <[Counts<'_>; 3]>::default();
     let match_day = town.days.iter().find(|day| day.weekday == crate::day::WEDNESDAY);
     let is_at_match = |stay: &Stay| {
         match_day.is_some_and(|day| day.position == stay.day)
@@ -39,6 +40,9 @@ pub fn score_and_keep_truth(
                 &[&home.district, &home.lad, diary.age_band.label(), diary.gender.code()],
                 diary,
             );
+        }
+        if diary.has_address {
+            addresses.add(&[&home.district, diary.age_band.label(), diary.gender.code()], diary);
         }
         let district = |stay: &Stay| choices.zoning.of_spots[stay.spot].district.as_str();
         let visited: BTreeSet<&str> = diary.stays.iter().map(district).collect();
@@ -69,6 +73,9 @@ pub fn score_and_keep_truth(
             crowd.write(&["district", "lad", "age_band", "gender"], &to.join("crowd.csv"))
         })
         .and_then(|()| shared.write(&["district", "also_in"], &to.join("shared.csv")))
+        .and_then(|()| {
+            addresses.write(&["district", "age_band", "gender"], &to.join("addresses.csv"))
+        })
         .map_err(|cause| ScoreError::new(to, &cause))?;
     Ok([scores, more_scores].concat())
 }

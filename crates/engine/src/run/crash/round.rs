@@ -87,6 +87,7 @@ fn night(
     let mut entropy = Paid { disk: &world.disk, draws, source: None };
     let mut executor = world.executor(world.open()?, FOLDERS[1], &mut entropy);
     executor.lists_hidden = false;
+    executor.zone_masts = [("Harbour".to_owned(), 3.0), ("Market".to_owned(), 8.0)].into();
     crate::publish::recover(&world.disk, Path::new(FOLDERS[1]), executor.ledger.history())?;
     if executor.ledger.history().charged().is_empty() {
         let plan = plan_of(&["Harbour", "Market"], world.codes);
@@ -125,6 +126,8 @@ fn figures(world: &World<'_>) -> Vec<i64> {
             "0.005",
             "a folder states the cost of the round"
         );
+        let masts = publication::zone_masts::of(&publication.manifest, name);
+        assert_eq!(masts, Some(if name == "Market" { 8.0 } else { 3.0 }), "{name}");
         let [row] = &publication.sheet.rows[..] else { panic!("{name} has other rows") };
         row.people.unwrap().value
     };

@@ -9,7 +9,7 @@ use error::{Code, Error, Result};
 use ledger::Charge;
 use planning::plan::PrivatePlan;
 use publication::dimension::Dimension;
-use publication::{Manifest, Metrics, Publication, Sheet};
+use publication::{Manifest, Metrics, Publication, Sheet, zone_masts};
 use vault::books::{ledger_error, minute};
 
 use super::store::{PaidMember, StoredRound};
@@ -40,7 +40,8 @@ impl Executor<'_> {
             .collect();
         let sheet = sheet_of(&round.whole.sheet, &names);
         let grid = round.grid.as_ref().map(|grid| grid.renamed(Dimension::Zone, &names, &sheet));
-        let manifest = manifest_of(&round.whole.manifest, &charge, plan, &sheet);
+        let mut manifest = manifest_of(&round.whole.manifest, &charge, plan, &sheet);
+        keep_masts_of(&names, &mut manifest);
 
         let id = manifest.id.clone();
         let draft = Draft::start(&*disk, &self.releases, &id, 0)?;
@@ -92,6 +93,15 @@ fn sheet_of(whole: &Sheet, names: &Names<'_>) -> Sheet {
         places: whole.places.clone(),
         ..*whole
     }
+}
+
+/// Leaves the masts of a member's zones alone in a manifest, under its names for them.
+fn keep_masts_of(names: &Names<'_>, manifest: &mut Manifest) {
+    let masts = names.iter().filter_map(|(measured_as, name)| {
+        Some(((*name).to_owned(), zone_masts::of(manifest, measured_as)?))
+    });
+    let masts = masts.collect();
+    zone_masts::record(manifest, &masts);
 }
 
 /// The round's manifest with a member's charge and cells. Its ε, its errors and its number of suppressed cells stay those of the round.

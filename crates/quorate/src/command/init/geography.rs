@@ -32,7 +32,7 @@ pub struct Choice {
     /// For h3: a circle to cover.
     #[arg(long, value_name = "LAT,LON,METRES", allow_hyphen_values = true, value_parser = numbers::<3>)]
     circle: Option<[f64; 3]>,
-    /// For h3: that of homes, then those of presence, authorities, areas and regions; by default the finest that fits.
+    /// For h3: that of homes, then those of presence, local authorities, areas and regions; by default the finest that fits.
     #[arg(long, value_name = "NUMBER", value_delimiter = ',')]
     resolution: Vec<u8>,
 }

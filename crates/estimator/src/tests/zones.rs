@@ -1,0 +1,43 @@
+//! Own zones, whose figures depend on how many masts serve them.
+
+use publication::dimension::Dimension as D;
+use publication::zone_masts::{self, ZoneMasts};
+
+use super::operator::{Operator, Release};
+use crate::measure::{DAILY_VISITORS, VISITORS};
+use crate::{Figure, Measure, Request};
+
+/// The figure of a zone of so many masts, in which 10,000 were counted. Without masts, the release does not name them.
+fn figure(measure: &'static Measure, masts: Option<f64>) -> Figure {
+    let mut release = Release::new("zone_footfall", "2026-10", "1-7").with(
+        &[(D::Zone, &["Centre", "County"])],
+        &["rows", "average_day"],
+        |_| 10_000.0,
+    );
+    release.manifest.method = serde_json::from_str("4").unwrap();
+    let of_both = masts.into_iter().flat_map(|masts| [("Centre", masts), ("County", 900.0)]);
+    let zones: ZoneMasts = of_both.map(|(zone, masts)| (zone.to_owned(), masts)).collect();
+    zone_masts::record(&mut release.manifest, &zones);
+    Operator::of([release]).one(&Request::new(measure).only(D::Zone, ["Centre"])).figure().unwrap()
+}
+
+#[test]
+fn the_fewer_masts_a_zone_has_the_more_of_its_visitors_are_put_back_and_the_less_sure_it_is() {
+    let width = |figure: &Figure| figure.high.unwrap() / figure.low;
+    for measure in [&VISITORS, &DAILY_VISITORS] {
+        let by_size = [3.0, 10.0, 60.0].map(|masts| figure(measure, Some(masts)));
+        for [smaller, larger] in by_size.array_windows() {
+            assert!(smaller.value > larger.value && width(smaller) > width(larger), "{by_size:?}");
+        }
+        assert!(
+            width(&by_size[2]) < width(&figure(measure, None)),
+            "a large zone is no small place"
+        );
+    }
+}
+
+/// The simulator's centre of Leighton Buzzard has 9,610 different visitors, of whom its three masts count 3,784.
+#[test]
+fn the_range_of_a_small_town_centre_reaches_its_different_visitors() {
+    assert!(figure(&VISITORS, Some(3.0)).high.unwrap() > 10_000.0 * 9_610.0 / 3_784.0);
+}

@@ -1,0 +1,36 @@
+//! How many masts serve each own zone of a release, each by its share there. The fewer they are, the more of the zone's
+//! people are counted beyond its border, and the estimator allows for that.
+//!
+//! The numbers follow from the public list of masts. They stand in `codes_hash`, beside the other public lists.
+
+use std::collections::BTreeMap;
+
+use crate::Manifest;
+
+/// How the keys begin; the name of the zone follows.
+pub(crate) const PREFIX: &str = "masts_of_zone_";
+
+/// The masts of some zones, by their names.
+pub type ZoneMasts = BTreeMap<String, f64>;
+
+/// Replaces what a manifest says of any zone's masts.
+pub fn record(manifest: &mut Manifest, zones: &ZoneMasts) {
+    manifest.codes_hash.retain(|key, _| !key.starts_with(PREFIX));
+    let entries =
+        zones.iter().map(|(zone, masts)| (format!("{PREFIX}{zone}"), format!("{masts:.1}")));
+    manifest.codes_hash.extend(entries);
+}
+
+/// Those of one zone; none in a release of an earlier program.
+#[must_use]
+pub fn of(manifest: &Manifest, zone: &str) -> Option<f64> {
+    manifest.codes_hash.get(&format!("{PREFIX}{zone}"))?.parse().ok()
+}
+
+/// Those of all its zones together, for a figure that counts them as one place; none if it names no zone.
+#[must_use]
+pub fn of_all(manifest: &Manifest) -> Option<f64> {
+    let from_first = manifest.codes_hash.range(PREFIX.to_owned()..);
+    let entries = from_first.take_while(|(key, _)| key.starts_with(PREFIX));
+    entries.filter_map(|(_, masts)| masts.parse::<f64>().ok()).reduce(|sum, masts| sum + masts)
+}
