@@ -254,7 +254,9 @@ impl World {
                 let origin = Origin::new(release, table.name(), table.keys(), &figure.column);
                 let has_truth =
                     |label: &String| !publication::pools::is_pool(label) && label != "passer";
-                for cell in table.cells(&figure.column, &[])? {
+                let mut cells = table.cells(&figure.column, &[])?;
+                estimator::daytime::note_gains(&origin, &**table, &mut cells)?;
+                for cell in cells {
                     if cell.measured.is_some() && cell.labels.iter().all(has_truth) {
                         let labels = table
                             .keys()

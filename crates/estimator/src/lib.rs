@@ -14,6 +14,7 @@
 
 mod calendar;
 pub mod crowd;
+pub mod daytime;
 mod estimate;
 mod estimator;
 pub mod finding;

@@ -23,7 +23,7 @@ mod borders;
 mod first_days;
 mod kind;
 mod left_out;
-mod night_homes;
+pub(crate) mod night_homes;
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -49,6 +49,9 @@ const UNSEEN_MAX: f64 = 0.7;
 
 /// No sum of corrections takes away more than this for each unseen trip over a seen one.
 const LEAST_CORRECTION: f64 = -0.15;
+
+/// However many seem to have left a place, this share of those who were counted in it are there.
+const LEAST_PRESENT: f64 = 0.5;
 
 /// An interval's nearer side is 1.8 standard deviations of the noise on average, since cells are reconciled.
 const DEVIATIONS_OF_INTERVAL: f64 = 1.8;
@@ -98,6 +101,12 @@ struct Detail {
     present_by_day: f64,
     #[serde(default)]
     zone: f64,
+    #[serde(default)]
+    gain: f64,
+    #[serde(default)]
+    brief: f64,
+    #[serde(default)]
+    within_district: f64,
 }
 
 /// The table `adjustment`.
@@ -116,6 +125,16 @@ struct Adjustment {
     zone: f64,
     #[serde(default)]
     zone_people: f64,
+    #[serde(default)]
+    gain_of_average_day: f64,
+    #[serde(default)]
+    gain_of_date: f64,
+    #[serde(default)]
+    brief: f64,
+    #[serde(default)]
+    evening_trips: f64,
+    #[serde(default)]
+    within_district: f64,
 }
 
 /// The table `chosen`.
@@ -252,25 +271,37 @@ impl Model {
     }
 
     fn factor_of_silences(&self, traits: &Traits) -> f64 {
-        if traits.has_short_trips {
-            return 1.0 + self.adjustment.short_trips;
+        let Adjustment { time, band, daytime, weekend, authority, footfall, brief, .. } =
+            self.adjustment;
+        let when = |applies: bool, adjustment: f64| if applies { adjustment } else { 0.0 };
+        let unseen = traits.unseen.min(UNSEEN_MAX);
+        if traits.kind == Kind::Trips {
+            let Adjustment { short_trips, within_district, evening_trips, .. } = self.adjustment;
+            return 1.0
+                + when(traits.has_short_trips, short_trips)
+                + when(traits.is_within_district, within_district)
+                + when(traits.is_in_evening, evening_trips * unseen / (1.0 - unseen));
+        }
+        if traits.kind == Kind::Present {
+            let Adjustment { gain_of_date, gain_of_average_day, .. } = self.adjustment;
+            let of_gain = if traits.is_dated { gain_of_date } else { gain_of_average_day };
+            return (1.0 + of_gain * unseen / (1.0 - unseen) * traits.share_of_gain)
+                .max(LEAST_PRESENT);
         }
         // At night people are at home, where the address finds them.
         let Some(of_kind) = self.correction.get(&traits.kind).filter(|_| !traits.is_at_night)
         else {
             return 1.0;
         };
-        let Adjustment { time, band, daytime, weekend, authority, footfall, .. } = self.adjustment;
-        let when = |applies: bool, adjustment: f64| if applies { adjustment } else { 0.0 };
         let of_cell = if traits.is_timed { time } else { when(traits.is_banded, band) }
             + when(traits.is_in_daytime, daytime)
             + when(traits.is_at_weekend, weekend)
+            + when(traits.is_of_brief_stays, brief)
             + when(
                 traits.kind == Kind::AllSeen && !traits.is_in_district && !traits.is_in_small_place,
                 authority,
             );
         let is_of_seen = matches!(traits.kind, Kind::AllSeen | Kind::AwaySeen);
-        let unseen = traits.unseen.min(UNSEEN_MAX);
         1.0 + (of_kind + when(is_of_seen, of_cell)).max(LEAST_CORRECTION) * unseen / (1.0 - unseen)
             + when(
                 traits.kind == Kind::DailyVisitors && !traits.is_timed && !traits.is_banded,
@@ -301,6 +332,9 @@ impl Model {
             chance,
             present_by_day,
             zone,
+            gain,
+            brief,
+            within_district,
         } = *if traits.kind.is_weighted() { &self.weighted } else { &self.seen };
         let variance =
             |applies: bool, deviation: f64| if applies { deviation * deviation } else { 0.0 };
@@ -316,6 +350,7 @@ impl Model {
         let of_band = sparseness
             * of_length
             * (variance(traits.is_banded, band)
+                + variance(traits.is_of_brief_stays, brief)
                 + variance(traits.is_timed, time)
                 + variance(traits.is_at_fringe, fringe)
                 + variance(traits.is_at_night, night));
@@ -327,6 +362,8 @@ impl Model {
             of_kind * (lasting_share + variance(traits.cuts_through_town, district))
                 + variance(traits.is_in_small_place, small_place)
                 + (zone * traits.border_share).powi(2)
+                + (gain * traits.share_of_gain).powi(2)
+                + variance(traits.is_within_district, within_district)
                 + variance(is_of_visitors, self.chosen.kind_of_place / Z95),
             // A band errs partly alike in all places, and partly in its own way in each.
             of_band / 2.0,
@@ -379,9 +416,11 @@ impl Model {
     }
 
     fn fitted(&self, traits: &Traits, measured: Measured, noise: Source) -> Quantity {
-        // The released range ends at the adults that there are.
-        let value = (measured.interval.value * self.factor(traits))
-            .min(measured.range_high.unwrap_or(f64::INFINITY));
+        // The released range of people who were seen ends at the adults that there are.
+        let most =
+            measured.range_high.filter(|_| !matches!(traits.kind, Kind::Present | Kind::Trips));
+        let value =
+            (measured.interval.value * self.factor(traits)).min(most.unwrap_or(f64::INFINITY));
         let [below, above] = noise_deviations(measured.interval);
         let (below, above) = (-(-Z95 * below).exp_m1(), (Z95 * above).exp_m1());
         let mut quantity = Quantity::exact(value).with_error(noise, below * value, above * value);

@@ -107,6 +107,8 @@ pub struct Cell {
     pub weight_error: f64,
     /// The same for the noise of that weight, where it was taken out of the interval.
     pub(crate) weight_noise: f64,
+    /// Of people present: the share that came since the night, or less than nothing if people left (`daytime`).
+    pub(crate) share_of_gain: f64,
     /// Whether nothing was loaded of it, or it has no weight.
     pub is_missing: bool,
     /// Whether its people only just passed the threshold.

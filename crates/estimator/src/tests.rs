@@ -1,6 +1,7 @@
 //! The estimator on made-up releases, whose true figures are known.
 
 mod changes;
+mod daytime;
 mod hidden;
 mod one_number;
 mod operator;

@@ -152,6 +152,7 @@ impl<'published> Estimator<'published> {
             compared_with: compared_with.map(|basis| basis.density),
             ..Origin::new(layout.release, layout.table.name(), layout.keys(), column)
         };
+        crate::daytime::note_gains(&origin, &*layout.table, &mut cells)?;
         let days = layout
             .release
             .days()

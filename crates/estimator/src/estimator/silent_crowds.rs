@@ -11,11 +11,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use error::Result;
 use jiff::civil::Date;
-use publication::dimension::{Dimension, dayparts};
+use publication::dimension::Dimension;
 use publication::{Ratio, View, first_days};
 
 use super::crowds_next_door::Turnout;
 use super::{Estimator, Layout};
+use crate::daytime::hour_of;
 use crate::estimate::Estimate;
 use crate::measure::VISITS;
 use crate::published::Basis;
@@ -30,10 +31,6 @@ const LONG_HOURS: u8 = 4;
 
 /// The turnouts of one place, by the hour of their instant and by date.
 type Instants = BTreeMap<u8, BTreeMap<Date, Turnout>>;
-
-fn hour_of(label: &str) -> Option<u8> {
-    label.parse().ok().or_else(|| dayparts::middle(label))
-}
 
 impl Estimator<'_> {
     /// Raises the cells of present people by place, date and time, and leaves any other table as it is.

@@ -8,6 +8,7 @@ use publication::dimension::Dimension;
 
 use super::{Estimator, Layout};
 use crate::estimate::Estimate;
+use crate::model::night_homes::misplaced;
 use crate::published::Basis;
 use crate::quantity::Source;
 use crate::unknown_age::{Among, Shares, UNEVEN};
@@ -34,7 +35,10 @@ impl Estimator<'_> {
             };
             let Some(Share { value, lo, hi }) = share else { continue };
             let [added, least, most] = [value, lo, hi].map(|share| share / (1.0 - share));
-            let uneven = if is_part_of_place { added * UNEVEN } else { 0.0 };
+            // Nor have most of them an address, so masts may have put them across the place's border.
+            let level = place_column.and_then(|column| keys[column].level());
+            let uneven =
+                added * if is_part_of_place { UNEVEN } else { level.map_or(0.0, misplaced) };
             let (below, above) = (uneven.max(added - least), uneven.max(most - added));
             let labels = estimate.labels.iter();
             let source =

@@ -62,7 +62,14 @@ pub struct Traits {
     pub sources: [Source; PARTS],
     /// How much of an own zone lies at its border: one over the root of its masts. Zero in other places.
     pub(super) border_share: f64,
+    /// That of the people present at an instant (`daytime`); zero for all other figures.
+    pub(super) share_of_gain: f64,
     pub(super) is_banded: bool,
+    /// Whether it counts people with a stay of under two hours, most of which no event shows.
+    pub(super) is_of_brief_stays: bool,
+    pub(super) is_in_evening: bool,
+    /// Whether it counts trips that stay in one district, of which a half may be under 2 km.
+    pub(super) is_within_district: bool,
     pub(super) is_dated: bool,
     /// Whether it counts the different visitors of all days and hours.
     pub(super) is_of_different_visitors: bool,
@@ -111,6 +118,8 @@ const DAYS_TO_FIND_WORKPLACES: usize = 7;
 
 /// No smaller zone was fitted, and corrections grow no further.
 const ZONE_MASTS_MIN: f64 = 2.0;
+
+const BRIEF_STAYS: [&str; 3] = ["under 30 min", "30-60 min", "1-2 h"];
 
 const WORKING_DAYS: &str = "working days";
 
@@ -206,6 +215,13 @@ impl Traits {
                 && origin.keys.iter().any(|key| {
                     is_band(*key) && !matches!(key, Dimension::Hour | Dimension::Daypart)
                 }),
+            share_of_gain: if kind == Kind::Present { cell.share_of_gain } else { 0.0 },
+            is_of_brief_stays: !kind.is_weighted()
+                && labels.of(Dimension::Dwell).is_some_and(|band| BRIEF_STAYS.contains(&band)),
+            is_in_evening: hour.is_some_and(|hour| hour >= BUSY_HOURS.end),
+            is_within_district: kind == Kind::Trips
+                && is_in_district
+                && labels.is_one_place_twice() == Some(true),
             is_dated: day.is_some(),
             is_of_different_visitors: kind.counts_different_visitors()
                 && day.is_none()

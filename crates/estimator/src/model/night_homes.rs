@@ -18,7 +18,7 @@ const NEVER_FOUND: f64 = 0.04;
 const NOT_FOUND_IN_A_DAY: f64 = 0.3;
 
 /// By what share of them a place may be off, because a mast serves both sides of its border.
-const fn misplaced(level: Level) -> f64 {
+pub(crate) const fn misplaced(level: Level) -> f64 {
     match level {
         Level::Sector => 0.45,
         Level::District => 0.22,

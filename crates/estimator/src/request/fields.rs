@@ -216,7 +216,7 @@ impl Places<'_> {
         let key = Dimension::named(name).or_else(|| dimension::ALL.into_iter().find(is_own_word));
         key.ok_or_else(|| {
             refusal(format!("`{name}` is no key"))
-                .allowed("place, to, or a key of a release, such as day, hour or age_band")
+                .allowed("place, to, or a key of a release, such as day, hour, age_band, or district for homes")
         })
     }
 

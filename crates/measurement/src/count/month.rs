@@ -370,7 +370,7 @@ impl Month {
     fn find_habits(&mut self, anchors: Anchors) {
         if self.habits.is_empty() {
             let life = rows::Life { pieces: &self.timeline.pieces, anchors, ground: &self.ground };
-            life.find_habits(&self.middles, &mut self.habits);
+            life.find_habits(&self.middles, self.timeline.silence, &mut self.habits);
         }
     }
 

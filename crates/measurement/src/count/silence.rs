@@ -99,6 +99,12 @@ impl Silence {
         u64::from(CONSTANT_UNITS) * u64::from(days) + within_days
     }
 
+    /// The nearest number of days that were missed at a regular place where so many were seen.
+    pub fn missed_beside(self, days_seen: u32) -> u32 {
+        let units = u32::from(UNSEEN_UNITS);
+        (days_seen * u32::from(self.missed_days) + units / 2) / units
+    }
+
     pub fn pack(self) -> u64 {
         [self.missed_days, self.days_off, self.unseen]
             .into_iter()

@@ -97,8 +97,13 @@ impl<'answer> Corrections<'answer> {
             let position = self.sheet.keys.iter().position(|other| *other == key)?;
             Some(row.labels[position].as_str()).filter(|label| *label != ALL)
         };
-        let is_filtered =
-            |filter: &Filter| decides_kind(filter.dimension) && label(filter.dimension).is_none();
+        // The visitors and trips of several places, such as the districts of a town, are missed as those of each are.
+        let is_away = question.view == View::Trip
+            || label(Dimension::Segment).or(label(Dimension::ZoneSegment)) == Some(STAYERS[2]);
+        let is_territory = |key: Dimension| is_away && (key.level().is_some() || key.is_zone());
+        let is_filtered = |&Filter { dimension: key, .. }: &Filter| {
+            decides_kind(key) && label(key).is_none() && !is_territory(key)
+        };
         let is_merged = |merge: &Partition| {
             let mut merged = merge.groups.iter().filter(|group| group.len() > 1);
             decides_kind(merge.dimension)

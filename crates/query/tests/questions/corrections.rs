@@ -127,6 +127,12 @@ fn a_new_answer_is_corrected_alike_whether_it_is_grouped_or_filtered() {
     let others = for_each_customer(&operator, &VISITORS.replace("= 'visitor'", "<> 'resident'"));
     assert!(is_near(others[0], filtered[0], 0.02), "{others:?} {filtered:?}");
 
+    // So are the visitors of a town of several districts. Their range is the estimator's, and no longer that of a release.
+    let of_town = VISITORS.replace("= 'LS17'", "IN ('LS17', 'LS16')");
+    let of_town = for_each_customer(&operator, &of_town);
+    assert!(is_near(of_town[0], filtered[0], 0.02), "{of_town:?} {filtered:?}");
+    assert!(of_town[2] < 1.02 * filtered[2], "{of_town:?} {filtered:?}");
+
     // Residents and visitors together are of no kind.
     let mixed = for_each_customer(&operator, &VISITORS.replace("= 'visitor'", "<> 'worker'"));
     assert!(is_near(mixed[0], weight, 0.02), "{mixed:?} {weight}");

@@ -61,13 +61,25 @@ impl HourGrid {
         ACTIVE_HOURS.flat_map(|hour| self.days[hour].map(|days| (hour, days)))
     }
 
+    /// The share of the active hours with a row near which the phone was seen.
+    fn share_seen(&self) -> f64 {
+        let hours: u32 = self.groups().map(|(_, days)| days.count_ones()).sum();
+        let seen: u32 =
+            self.groups().map(|(hour, days)| (days & self.seen_days[hour]).count_ones()).sum();
+        f64::from(seen) / f64::from(hours)
+    }
+
     /// For an average day, moves the row of each silent hour to where the person was seen at that hour on a day of the same kind.
     ///
     /// A silent phone would stay where it was last seen, mostly at home, and half of every crowd would be missing. Take somebody
     /// who is seen near 20:00 on 4 of 20 weekdays: three times at home and once at a stadium. The 16 silent days repeat these
     /// four in turn, which gives 15 evenings at home and 5 at the stadium. That makes up for the four of five such fans whose
     /// phones were silent at the match. Nobody is moved to a place and hour at which they had no row.
+    ///
+    /// Days at work are repeated too, or a third of all workers would stay at home. But a phone that is seen in most hours
+    /// would hardly have missed a whole working day, so its silence is a day off.
     pub fn impute_silent_hours(&self, rows: &mut [u64], token: u32) {
+        let misses_no_work = self.share_seen() > 0.5;
         // The turn begins at random, so that early days weigh no more than late ones.
         let first = usize::try_from(coin(token, 1 << 28) % (1 << 30)).unwrap_or_default();
         let mut donors = [0; 32];
@@ -82,10 +94,9 @@ impl HourGrid {
             for day in ones(days & !self.seen_days[hour]) {
                 let (donor, row) = (donors[turn], &mut rows[position(day)]);
                 turn = select_unpredictable(turn + 1 == count, 0, turn + 1);
-                // Long stays at work fill their own silences, so repeating them would count workers on their days off too.
                 let is_at_work = part(donor, Dimension::Segment) == usize::from(WORKER);
                 let moved = DerivedRow::unpack(donor).with(Dimension::Day, day).pack();
-                *row = select_unpredictable(is_at_work, *row, moved);
+                *row = select_unpredictable(is_at_work & misses_no_work, *row, moved);
             }
         }
     }
@@ -97,10 +108,7 @@ impl HourGrid {
     /// The person's rows begin at `first`.
     pub fn add_unseen_visitors(&self, rows: &mut Vec<u64>, first: usize, token: u32) {
         const WEIGHT_MAX: f64 = 3.0;
-        let hours: u32 = self.groups().map(|(_, days)| days.count_ones()).sum();
-        let seen: u32 =
-            self.groups().map(|(hour, days)| (days & self.seen_days[hour]).count_ones()).sum();
-        let silent = 1.0 - f64::from(seen) / f64::from(hours);
+        let silent = 1.0 - self.share_seen();
         // Fractions of rows add up, from a random start.
         let mut owed =
             f64::from(u16::try_from(coin(token, 1 << 28 | 1) % 1_000).unwrap_or_default()) / 1e3;

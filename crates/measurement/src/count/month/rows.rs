@@ -13,7 +13,7 @@ use crate::count::derived_row::{
     DerivedRow, HOME_WORK, NO_HOUR, NO_SECTOR, PASSER, RESIDENT, VISITOR, WORKER,
 };
 use crate::count::layout::{TRACE_OF_STAY, TRACE_OF_TRIP, part};
-use crate::count::silence::Silence;
+use crate::count::silence::{Silence, Trace};
 use vault::stay::{STEP_MINUTES, SegmentKind};
 
 /// 30 minutes: two stays in one district with no longer a gap are one visit.
@@ -37,14 +37,17 @@ const _: () = assert!(!RINGS.edges().len().is_power_of_two(), "its bits need a s
 const PAIRED_MAX: usize = 128;
 
 /// What a district is to a person, over the whole month.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Default)]
 pub struct Habit {
     district: u16,
     pub(super) segment: u8,
     /// The band of its distance from the home.
     ring: u8,
-    /// The days with a stay, as bits.
+    /// The days with a stay, as bits; and those of them at a regular place.
     days: u32,
+    regular_days: u32,
+    /// The days that silences probably hid there.
+    missed_days: u32,
 }
 
 impl Habit {
@@ -59,7 +62,7 @@ impl Habit {
     fn row(self, visit: &Piece) -> DerivedRow {
         row_of_time(visit)
             .with(D::Segment, self.segment)
-            .banded(D::VisitFrequency, self.days.count_ones())
+            .banded(D::VisitFrequency, self.days.count_ones() + self.missed_days)
             .with(D::HomeDistance, self.ring)
     }
 }
@@ -94,7 +97,7 @@ impl Life<'_> {
         for pass in Self::visits(passes) {
             let district = pass.sector.district;
             let ring = ring_of(*address, middles.get(usize::from(district)));
-            each(Habit { district, segment: PASSER, ring, days: 0 }.row(&pass));
+            each(Habit { district, segment: PASSER, ring, ..Habit::default() }.row(&pass));
         }
     }
 
@@ -145,23 +148,28 @@ impl Life<'_> {
     }
 
     /// Replaces `habits` by that of each district with a stay, ascending; districts have these `middles`.
-    pub(super) fn find_habits(&self, middles: &[Point], habits: &mut Vec<Habit>) {
+    pub(super) fn find_habits(&self, middles: &[Point], silence: Silence, habits: &mut Vec<Habit>) {
         habits.clear();
         let address = self.address();
         for stay in self.all_stays() {
             let (district, segment) = (stay.sector.district, self.segment(stay));
             let days = 1 << stay.day.number;
+            let regular_days = if stay.trace == Trace::Regular { days } else { 0 };
             if let Some(known) = habits.iter_mut().find(|it| it.district == district) {
                 // Resident before worker before visitor.
                 *known = Habit {
                     segment: known.segment.min(segment),
                     days: known.days | days,
+                    regular_days: known.regular_days | regular_days,
                     ..*known
                 };
             } else {
                 let ring = ring_of(address, middles.get(usize::from(district)));
-                habits.push(Habit { district, segment, ring, days });
+                habits.push(Habit { district, segment, ring, days, regular_days, missed_days: 0 });
             }
+        }
+        for habit in habits.iter_mut().filter(|habit| habit.segment != RESIDENT) {
+            habit.missed_days = silence.missed_beside(habit.regular_days.count_ones());
         }
         habits.sort_unstable_by_key(|it| it.district);
     }

@@ -51,6 +51,8 @@ pub struct Timeline {
     spots: Vec<Spot>,
     /// Those of the last person, ascending by their start.
     pub(super) pieces: Vec<Piece>,
+    /// What that person's silences may hide.
+    pub(super) silence: Silence,
 }
 
 impl Timeline {
@@ -65,6 +67,7 @@ impl Timeline {
             ways: Ways::default(),
             spots: Vec::new(),
             pieces: Vec::new(),
+            silence: Silence::NONE,
         }
     }
 
@@ -77,7 +80,8 @@ impl Timeline {
     ) -> (Anchors, Seen) {
         let mut seen = self.read(days, ground);
         self.places.find(&mut self.sightings, &ground.network);
-        let Self { clock, sightings, places, hours, visits, regulars, ways, spots, pieces } = self;
+        let Self { clock, sightings, places, hours, visits, regulars, ways, spots, pieces, .. } =
+            self;
         let drawn = |it| ground.drawn(places.mast(it), person.token).unwrap_or(Spot::NONE);
         spots.clear();
         spots.extend((0..places.len()).map(drawn));
@@ -125,6 +129,7 @@ impl Timeline {
             append_stays((visits, days.end), (&inference, &spots[..]), pieces);
         }
         pieces.sort_by_key(|it| u32::from(it.day.number) << 16 | u32::from(it.start));
+        self.silence = seen.silence;
         (anchors, seen)
     }
 

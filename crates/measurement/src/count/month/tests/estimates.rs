@@ -63,6 +63,36 @@ fn a_silent_day_off_does_not_become_a_working_day() {
     assert_eq!([6, 0].map(|mast| rows_at(&rows, 13, mast)), [2, 2]);
 }
 
+/// The days of somebody who is at mast 6 from 09:00 to 17:00 on nine working days of ten, and has about three spells a day.
+fn days_of_a_quiet_worker(days: usize, rng: &mut fastrand::Rng) -> Vec<String> {
+    let day = |_| {
+        let works = rng.f64() < 0.9;
+        let mast = |hour| if works && (9..17).contains(&hour) { 6 } else { 0 };
+        let hours = (7..24).filter(|hour| ![8, 17].contains(hour) && rng.f64() < 0.2);
+        let events: Vec<_> =
+            hours.map(|hour| format!("?{hour}:25-{hour}:30@{}", mast(hour))).collect();
+        events.join(" ")
+    };
+    (0..days).map(day).collect()
+}
+
+#[test]
+fn workers_whose_phones_are_quiet_are_at_work_on_an_average_day_and_come_often() {
+    let (mut month, mut rng) = (Month::new(ground(5..10)), fastrand::Rng::with_seed(2));
+    let (mut at_work, mut frequent) = (0, 0);
+    for token in 0..1_000 {
+        let days = days_of_a_quiet_worker(5, &mut rng);
+        let days: Vec<&str> = days.iter().map(String::as_str).collect();
+        at_work +=
+            rows_at(&rows_in(&mut month, View::Present, RowForm::AverageDay, token, &days), 13, 6);
+        let stays = rows_in(&mut month, View::Stay, RowForm::Footfall, token, &days);
+        frequent += usize::from(stays.iter().any(|stay| part(*stay, D::VisitFrequency) == 2));
+    }
+    // Truly 4,500 and 590. Without their silent days they would be under 3,500 and 250.
+    assert!((3_900..4_800).contains(&at_work), "{at_work}");
+    assert!((400..700).contains(&frequent), "{frequent}");
+}
+
 #[test]
 fn a_visit_near_home_also_stands_for_those_that_pass_for_echoes() {
     let mut ground = (*ground(3..4)).clone();

@@ -1,0 +1,57 @@
+//! People present by day, of whom a place's gain since the night is corrected.
+
+use publication::View;
+use publication::dimension::Dimension as D;
+
+use super::operator::{Operator, Release, days};
+use crate::measure::PRESENT;
+use crate::{Estimate, Request};
+
+const PLACES: [&str; 3] = ["LU1", "LU2", "LU3"];
+
+/// All have 6,000 people at night. By day the first gains 3,000, whom the second loses.
+fn counted(place: &str, is_night: bool) -> f64 {
+    match place {
+        "LU1" if !is_night => 9_000.0,
+        "LU2" if !is_night => 3_000.0,
+        _ => 6_000.0,
+    }
+}
+
+fn of_instants(product: &str) -> Release {
+    let mut release = Release::new(product, "2026-10", "5-9");
+    release.manifest.method = serde_json::from_str("4").unwrap();
+    release.manifest.inference.as_mut().unwrap().view = View::Present;
+    release
+}
+
+fn values(estimates: &[Estimate]) -> [f64; 3] {
+    std::array::from_fn(|place| estimates[place].value().unwrap())
+}
+
+#[test]
+fn a_centre_gains_what_the_suburbs_lose_and_a_date_lacks_more_of_it_than_an_average_day() {
+    let (hours, dates) = (["3", "13"], ["2026-10-05", "2026-10-06", "2026-10-07"]);
+    let average = of_instants("present_population").with(
+        &[(D::PresentIn, &PLACES), (D::Hour, &hours), (D::DayType, &["weekday"])],
+        &["average_day"],
+        |row| counted(&row[0], row[1] == "3"),
+    );
+    let series = of_instants("daily_presence").with(
+        &[(D::PresentIn, &PLACES), (D::Day, &dates), (D::Daypart, &["00-06", "10-16"])],
+        &[],
+        |row| counted(&row[0], row[2] == "00-06"),
+    );
+    let operator = Operator::of([average, series]);
+    let by_place = Request::new(&PRESENT).by(D::PresentIn);
+    let at = |hour| {
+        values(&operator.all(&by_place.clone().only(D::DayType, ["weekday"]).only(D::Hour, [hour])))
+    };
+    let on_date = by_place.clone().during(days("2026-10-06", 1)).only(D::Daypart, ["10-16"]);
+    let (by_night, by_day, of_date) = (at("3"), at("13"), values(&operator.all(&on_date)));
+
+    assert!(by_night.iter().all(|people| (people - 6_000.0).abs() < 1.0), "{by_night:?}");
+    assert!(9_200.0 < by_day[0] && by_day[0] < of_date[0], "{by_day:?}, {of_date:?}");
+    assert!((by_day.iter().sum::<f64>() - 18_000.0).abs() < 1.0, "{by_day:?}");
+    assert!((of_date[2] - 6_000.0).abs() < 1.0, "a place without a gain stays as it is");
+}
