@@ -1,8 +1,8 @@
 //! How many of the people present in a place came since the night, or left. Silent phones are taken to be at home, so
-//! just this part of a figure is too small, and the model corrects it in proportion.
+//! just this part of a figure is too small: the model raises a gain, and is less sure of a gain or a loss.
 //!
 //! Example: a centre has 6,000 people at 03:00 and 10,000 at 13:00, so 0.4 of these are its gain. A suburb that falls
-//! from 6,000 to 5,000 has −0.2. The gains of all places add up to nothing, and so do their corrections.
+//! from 6,000 to 5,000 has −0.2.
 //!
 //! A date has no more gain than like dates usually have at that hour. The rest is a crowd (`silent_crowds`).
 
@@ -10,11 +10,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use error::Result;
 use jiff::civil::Date;
-use publication::View;
 use publication::dimension::{DAY_TYPES, Dimension, dayparts};
+use publication::{Ratio, View};
 use reference::DayKind;
 
 use crate::estimator::hides_only_small_cells;
+use crate::float;
 use crate::model::Origin;
 use crate::published::{Cell, Table};
 
@@ -61,8 +62,12 @@ pub fn note_gains(origin: &Origin<'_>, table: &dyn Table, cells: &mut [Cell]) ->
     let around = table.cells(origin.column, &selection)?;
 
     let key_of = |cell| -> [&str; 3] { labels_at(cell, [place, day, time]) };
-    let instants: Instants<'_> =
-        around.iter().filter_map(|cell| Some((key_of(cell), people_of(origin, cell)?))).collect();
+    // A hidden cell has no weight of its own.
+    let weight = around.iter().filter_map(|cell| cell.weight).fold(1.0, f64::max);
+    let instants: Instants<'_> = around
+        .iter()
+        .filter_map(|cell| Some((key_of(cell), people_of(origin, cell, weight)?)))
+        .collect();
     let gain = |[place, day, time]: [&str; 3]| {
         Some(instants.get(&[place, day, time])? - instants.get(&[place, day, night])?)
     };
@@ -83,8 +88,8 @@ pub fn note_gains(origin: &Origin<'_>, table: &dyn Table, cells: &mut [Cell]) ->
     for cell in cells {
         let key @ [place, day, time] = labels_at(cell, [place, day, time]);
         let gains = like_days.get(&(place, kind_of(day), time));
-        let usual = gains.and_then(|gains| gains.get(gains.len().saturating_sub(1) / 2));
-        let share = gain(key).zip(usual).zip(cell.measured).map(|((of_day, usual), measured)| {
+        let share = gain(key).zip(gains).zip(cell.measured).map(|((of_day, gains), measured)| {
+            let usual = usual_gain(gains, measured.interval);
             usual.clamp(of_day.min(0.0), of_day.max(0.0)) / measured.interval.value.max(1.0)
         });
         cell.share_of_gain = share.unwrap_or_default().max(-1.0);
@@ -92,17 +97,26 @@ pub fn note_gains(origin: &Origin<'_>, table: &dyn Table, cells: &mut [Cell]) ->
     Ok(())
 }
 
+/// The middle one of some ascending gains, less what may be the noise of two figures like `people`. A gain that is twice
+/// that noise keeps three quarters of itself.
+fn usual_gain(gains: &[f64], people: Ratio) -> f64 {
+    let Some(middle) = gains.get(gains.len().saturating_sub(1) / 2) else { return 0.0 };
+    let noise = (people.value - people.lo).min(people.hi - people.value);
+    let variance = 2.0 * noise.powi(2) / float(gains.len());
+    middle * (1.0 - variance / middle.powi(2).max(1.0)).max(0.0)
+}
+
 fn labels_at(cell: &Cell, positions: [usize; 3]) -> [&str; 3] {
     positions.map(|position| cell.labels[position].as_str())
 }
 
-/// A city's centre may have too few residents to publish. Its hidden night is taken for half of what can be hidden.
-fn people_of(origin: &Origin<'_>, cell: &Cell) -> Option<f64> {
+/// A city's centre may have too few residents to publish. Its hidden night is taken for the most that can be hidden.
+fn people_of(origin: &Origin<'_>, cell: &Cell, weight: f64) -> Option<f64> {
     let when_hidden = || {
         let record = origin.release.marginals.iter().find(|record| record.name == origin.table)?;
         let is_small =
             !cell.is_missing && cell.people.is_none() && hides_only_small_cells(origin.release);
-        is_small.then(|| record.hidden_at_most() / 2.0 * cell.weight.unwrap_or(1.0))
+        is_small.then(|| record.hidden_at_most() * weight)
     };
     cell.measured.map(|measured| measured.interval.value).or_else(when_hidden)
 }

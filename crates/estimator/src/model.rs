@@ -50,9 +50,6 @@ const UNSEEN_MAX: f64 = 0.7;
 /// No sum of corrections takes away more than this for each unseen trip over a seen one.
 const LEAST_CORRECTION: f64 = -0.15;
 
-/// However many seem to have left a place, this share of those who were counted in it are there.
-const LEAST_PRESENT: f64 = 0.5;
-
 /// An interval's nearer side is 1.8 standard deviations of the noise on average, since cells are reconciled.
 const DEVIATIONS_OF_INTERVAL: f64 = 1.8;
 
@@ -126,10 +123,6 @@ struct Adjustment {
     #[serde(default)]
     zone_people: f64,
     #[serde(default)]
-    gain_of_average_day: f64,
-    #[serde(default)]
-    gain_of_date: f64,
-    #[serde(default)]
     brief: f64,
     #[serde(default)]
     evening_trips: f64,
@@ -145,6 +138,8 @@ pub(crate) struct Chosen {
     pub kind_of_place: f64,
     pub kind_of_town: f64,
     pub lone_centre: f64,
+    pub gain_of_average_day: f64,
+    pub gain_of_date: f64,
     pub drift: f64,
     pub size_of_change: f64,
     pub picked_change: f64,
@@ -283,10 +278,9 @@ impl Model {
                 + when(traits.is_in_evening, evening_trips * unseen / (1.0 - unseen));
         }
         if traits.kind == Kind::Present {
-            let Adjustment { gain_of_date, gain_of_average_day, .. } = self.adjustment;
+            let Chosen { gain_of_date, gain_of_average_day, .. } = self.chosen;
             let of_gain = if traits.is_dated { gain_of_date } else { gain_of_average_day };
-            return (1.0 + of_gain * unseen / (1.0 - unseen) * traits.share_of_gain)
-                .max(LEAST_PRESENT);
+            return 1.0 + of_gain * unseen / (1.0 - unseen) * traits.share_of_gain.max(0.0);
         }
         // At night people are at home, where the address finds them.
         let Some(of_kind) = self.correction.get(&traits.kind).filter(|_| !traits.is_at_night)

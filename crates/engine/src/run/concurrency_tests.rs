@@ -46,6 +46,7 @@ fn release(root: &Path, plan: PrivatePlan, reserve: Budget, seed: u64) -> Result
         markings: 0,
         locale: std::collections::BTreeMap::new(),
         days_of_night_homes: None,
+        zone_masts: publication::zone_masts::ZoneMasts::new(),
         calibrated: super::calibration::Calibrated::Before(None),
         synthetic: false,
         records: String::new(),

@@ -67,6 +67,7 @@ fn release(
         markings: 0,
         locale: std::collections::BTreeMap::new(),
         days_of_night_homes: None,
+        zone_masts: publication::zone_masts::ZoneMasts::new(),
         calibrated: super::calibration::Calibrated::Before(None),
         synthetic: true,
         records: String::new(),

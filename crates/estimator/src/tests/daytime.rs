@@ -30,7 +30,7 @@ fn values(estimates: &[Estimate]) -> [f64; 3] {
 }
 
 #[test]
-fn a_centre_gains_what_the_suburbs_lose_and_a_date_lacks_more_of_it_than_an_average_day() {
+fn a_centres_gain_is_raised_and_a_date_lacks_more_of_it_than_an_average_day() {
     let (hours, dates) = (["3", "13"], ["2026-10-05", "2026-10-06", "2026-10-07"]);
     let average = of_instants("present_population").with(
         &[(D::PresentIn, &PLACES), (D::Hour, &hours), (D::DayType, &["weekday"])],
@@ -52,6 +52,6 @@ fn a_centre_gains_what_the_suburbs_lose_and_a_date_lacks_more_of_it_than_an_aver
 
     assert!(by_night.iter().all(|people| (people - 6_000.0).abs() < 1.0), "{by_night:?}");
     assert!(9_200.0 < by_day[0] && by_day[0] < of_date[0], "{by_day:?}, {of_date:?}");
-    assert!((by_day.iter().sum::<f64>() - 18_000.0).abs() < 1.0, "{by_day:?}");
+    assert!((by_day[1] - 3_000.0).abs() < 400.0, "{by_day:?}");
     assert!((of_date[2] - 6_000.0).abs() < 1.0, "a place without a gain stays as it is");
 }
