@@ -14,10 +14,9 @@ use publication::dimension::{DAY_TYPES, Dimension, dayparts};
 use publication::{Ratio, View};
 use reference::DayKind;
 
-use crate::estimator::hides_only_small_cells;
 use crate::float;
 use crate::model::Origin;
-use crate::published::{Cell, Table};
+use crate::published::{Cell, Table, hides_only_small_cells};
 
 /// The hour at which nearly everybody is at home; the night's part of the day is counted at it too.
 const NIGHT_HOUR: u8 = 3;

@@ -24,7 +24,6 @@ use error::Result;
 
 pub use self::catchment::{Catchment, PoolMembers};
 use self::compare::CommonBasis;
-pub use self::count::hides_only_small_cells;
 use self::crowds_next_door::Turnouts;
 pub use self::lookup::Layout;
 use self::neighbours::DistrictMap;

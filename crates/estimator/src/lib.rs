@@ -35,11 +35,13 @@ pub mod weights;
 
 pub use self::calendar::measured_days;
 pub use self::estimate::{Answer, Break, Change, Comparison, Estimate, Figure, State};
-pub use self::estimator::{Catchment, Estimator, Layout, PoolMembers, hides_only_small_cells};
+pub use self::estimator::{Catchment, Estimator, Layout, PoolMembers};
 pub use self::in_memory::InMemory;
 pub use self::measure::Measure;
 pub use self::model::Model;
-pub use self::published::{Basis, Cell, Measured, Published, Selection, Table};
+pub use self::published::{
+    Basis, Cell, Measured, Published, Selection, Table, hides_only_small_cells,
+};
 pub use self::quantity::{Quantity, Source};
 pub use self::request::{Against, Filter, Form, Request, When, far_end_of};
 pub use self::sheet::SheetTable;

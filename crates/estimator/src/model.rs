@@ -50,6 +50,9 @@ const UNSEEN_MAX: f64 = 0.7;
 /// No sum of corrections takes away more than this for each unseen trip over a seen one.
 const LEAST_CORRECTION: f64 = -0.15;
 
+/// Short trips are about so many times as large a part of those within a district as of all.
+const SHORT_TRIPS_WITHIN_DISTRICT: f64 = 3.0;
+
 /// An interval's nearer side is 1.8 standard deviations of the noise on average, since cells are reconciled.
 const DEVIATIONS_OF_INTERVAL: f64 = 1.8;
 
@@ -426,7 +429,12 @@ impl Model {
             quantity =
                 quantity.with_factor_error(Source::named("short trips"), self.chosen.kind_of_town);
         }
-        // The fit has only errors that go both ways.
+        // The fit has only errors that go both ways. In a compact town, short trips cross the borders of districts too.
+        if traits.kind == Kind::Trips && traits.is_of_pair {
+            let times = if traits.is_within_district { SHORT_TRIPS_WITHIN_DISTRICT } else { 1.0 };
+            let missed = (times * self.chosen.kind_of_town).exp_m1() * value;
+            quantity = quantity.with_error(Source::named("short trips of pairs"), 0.0, missed);
+        }
         if traits.is_of_different_visitors {
             let lost = (self.chosen.lone_centre * traits.border_share).exp_m1() * value;
             quantity = quantity.with_error(traits.sources[1].of("lone centre"), 0.0, lost);

@@ -29,6 +29,15 @@ impl Basis {
     }
 }
 
+/// A release does not say why a cell is hidden. But if it suppressed nothing, and withholds no place or site that was
+/// listed as sensitive, only the threshold is left. Stays skip a sensitive mast and withhold no place.
+#[must_use]
+pub fn hides_only_small_cells(release: &Manifest) -> bool {
+    let is_of_stays_alone = release.snapshot.split(' ').next() == Some("stays");
+    release.cells_withdrawn == 0
+        && (release.markings() == 0 || is_of_stays_alone || release.days().is_none())
+}
+
 /// Keys, each with the labels of which a row must have one.
 pub type Selection<'text> = [(Dimension, &'text [&'text str])];
 

@@ -46,6 +46,8 @@ pub struct Rows {
     emptied: BTreeSet<usize>,
     /// Whether the bounds of inferred numbers are those of their ranges.
     pub in_ranges: bool,
+    /// Whether its sheets are of adults.
+    pub is_weighted: bool,
 }
 
 /// A cell that shares a row of the aggregate with the cells of other questions.
@@ -70,6 +72,7 @@ impl Rows {
             factors: BTreeMap::new(),
             emptied: BTreeSet::new(),
             in_ranges: false,
+            is_weighted: false,
         }
     }
 
@@ -109,7 +112,10 @@ impl Rows {
                     .enumerate()
                     .filter(|(_, (_, dimensions))| readings.len() == 1 || dimensions == set)
             };
-            for (group, positions) in group_positions(sheet, set, reading).iter().enumerate() {
+            for (group, positions) in group_positions(sheet, set, reading).iter_mut().enumerate() {
+                if self.is_weighted {
+                    leave_out_homeless(sheet, positions);
+                }
                 let rows = rows_at(sheet, positions);
                 let mut cell = Cell::of(&rows, sheet);
                 if cell.is_none() && (!asked.adds_months || sheet.is_missing(rows[0])) {
@@ -258,6 +264,20 @@ impl Rows {
         let columns = columns.map(|(own, it)| array(own, it.data_type())).collect::<Result<_>>()?;
         RecordBatch::try_new(self.schema, columns)
             .map_err(|cause| Error::fault_from(Code::F03, cause))
+    }
+}
+
+/// Customers without a home have no weight, since the others' weights stand for all adults. So a sum of adults over
+/// homes is whole without their row.
+fn leave_out_homeless(sheet: &Sheet, positions: &mut Vec<usize>) {
+    let is_homeless = |position: &usize| {
+        let row = &sheet.rows[*position];
+        let mut labels = sheet.keys.iter().zip(&row.labels);
+        row.people.is_none()
+            && labels.any(|(key, label)| key.is_home() && label == publication::dimension::UNKNOWN)
+    };
+    if !positions.iter().all(is_homeless) {
+        positions.retain(|position| !is_homeless(position));
     }
 }
 

@@ -463,7 +463,7 @@ impl<'run> QuerySession<'run> {
         let tables = self.planner.with_rows(&decision.tables)?;
         let mut answers: Vec<Rows> = decision.slots.iter().map(Rows::new).collect();
         for rows in &mut answers {
-            rows.in_ranges = self.ranges;
+            (rows.in_ranges, rows.is_weighted) = (self.ranges, self.weighted);
         }
         let (mut paid, mut anew) = (Vec::new(), Anew::new());
         self.affords(std::slice::from_ref(decision))?;

@@ -13,7 +13,7 @@ use crate::estimate::{Answer, Estimate, State, Support, mean};
 use crate::float;
 use crate::measure::{OverDays, Unit};
 use crate::model::{Origin, is_place};
-use crate::published::{Basis, Cell};
+use crate::published::{Basis, Cell, hides_only_small_cells};
 use crate::request::{Filter, Request, When, are_alike};
 use crate::unserved::UnservedPlaces;
 
@@ -215,15 +215,6 @@ impl<'published> Estimator<'published> {
             ..Estimate::absent(cell.labels, state, unit)
         }
     }
-}
-
-/// A release does not say why a cell is hidden. But if it suppressed nothing, and withholds no place or site that was
-/// listed as sensitive, only the threshold is left. Stays skip a sensitive mast and withhold no place.
-#[must_use]
-pub fn hides_only_small_cells(release: &Manifest) -> bool {
-    let is_of_stays_alone = release.snapshot.split(' ').next() == Some("stays");
-    release.cells_withdrawn == 0
-        && (release.markings() == 0 || is_of_stays_alone || release.days().is_none())
 }
 
 /// The most customers that a hidden cell of a table has, if all its hidden cells are known to be small.

@@ -3,6 +3,7 @@
 //! 1. A place has a *crowd* at an instant that lies far above the same instant of like dates.
 //! 2. The shorter a crowd stays, the less of it is seen. One that shows at a single part of the day is short.
 //! 3. Footfall weighs each visit by how it was seen. Once it is published, its own rise on that date gives the size.
+//!    If it did not rise by even the people who were seen, there was no crowd, and noise ran high.
 //!
 //! Example: 6,000 are counted at 22:00 for a usual 5,000, and hardly more than usual at 18:00. With 40 % of trips unseen,
 //! the 1,000 stand for 1 + 4 × 0.4 / 0.6 = 3.7 times as many, or for half to twice that.
@@ -86,6 +87,9 @@ impl Estimator<'_> {
             let by_footfall = self
                 .rise_of_footfall(key, &labels[0], date)?
                 .map(|rise| rise / (1.0 - chosen.crowd_lost) / peak);
+            if by_footfall.is_some_and(|measured| measured < 1.0) {
+                continue;
+            }
             // More than that are people who come and go all day.
             if let Some(measured) =
                 by_footfall.filter(|measured| (1.0..gain * error).contains(measured))
@@ -94,7 +98,10 @@ impl Estimator<'_> {
             }
             let added = |gain: f64| (gain - 1.0) * turnout.excess() / turnout.people;
             let likely = if is_faint { 0.0 } else { sureness * added(gain) };
-            let least = if is_faint || sureness < 1.0 { added(0.0) } else { added(gain / error) };
+            // Among a country's instants, noise alone reaches far beyond the ordinary.
+            let may_be_noise = by_footfall.is_none() && turnout.excess() < 2.0 * ordinary;
+            let may_be_none = is_faint || sureness < 1.0 || may_be_noise;
+            let least = if may_be_none { added(0.0) } else { added(gain / error) };
             let source = Source::named("silent crowd").of(&labels[0]).of(&labels[1]);
             let whole = Quantity::exact(1.0 + likely).with_error(
                 source,

@@ -55,3 +55,23 @@ fn a_centres_gain_is_raised_and_a_date_lacks_more_of_it_than_an_average_day() {
     assert!((by_day[1] - 3_000.0).abs() < 400.0, "{by_day:?}");
     assert!((of_date[2] - 6_000.0).abs() < 1.0, "a place without a gain stays as it is");
 }
+
+#[test]
+fn one_instant_that_noise_ran_high_is_no_crowd_unless_footfall_rose_too() {
+    let dates = ["2026-10-05", "2026-10-06", "2026-10-07", "2026-10-08", "2026-10-09"];
+    let present = |more_visitors: f64| {
+        let series = of_instants("daily_presence").with(
+            &[(D::PresentIn, &PLACES), (D::Day, &dates), (D::Daypart, &["00-06", "16-20"])],
+            &[],
+            |row| if row == ["LU3", dates[2], "16-20"] { 7_000.0 } else { 6_000.0 },
+        );
+        let footfall = Release::footfall("2026-10", "5-9", |place, date| {
+            5_000.0 + if (place, date.day()) == ("LU3", 7) { more_visitors } else { 0.0 }
+        });
+        let request = Request::new(&PRESENT).during(days(dates[2], 1));
+        let request = request.only(D::PresentIn, ["LU3"]).only(D::Daypart, ["16-20"]);
+        Operator::of([series, footfall]).one(&request).value().unwrap()
+    };
+    assert!(present(0.0) < 7_100.0, "{}", present(0.0));
+    assert!(present(3_000.0) > 8_500.0, "{}", present(3_000.0));
+}

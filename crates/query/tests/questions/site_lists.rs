@@ -15,13 +15,19 @@ const PEOPLE: &str = "SELECT COUNT(DISTINCT subscriber_id) FROM visit";
 
 /// Loads a day of 4,000 customers among 8,000 adults. All use two sites; a quarter of the young and three quarters of the old consented.
 fn load(world: &World, day: &str) {
-    let ids: Vec<String> = (0..4_000).map(|number| format!("one-{number:06}")).collect();
+    load_with(world, day, 0);
+}
+
+/// The same with further customers, who have no address.
+fn load_with(world: &World, day: &str, without_address: usize) {
+    let ids: Vec<String> =
+        (0..4_000 + without_address).map(|number| format!("one-{number:06}")).collect();
     let customer = |(number, id): (usize, &String)| {
         let (born, consent) =
             if number < 2_000 { (1995, number % 4 == 0) } else { (1955, number % 4 > 0) };
         format!(
             "{id},{id}-account,F,{born},{},consumer,2020-01-01,,true,false,{consent},phone",
-            postcode(0)
+            if number < 4_000 { postcode(0) } else { String::new() }
         )
     };
     let uses = [(10, "www.bbc.co.uk"), (11, "api.new-app.example")];
@@ -43,8 +49,12 @@ fn load(world: &World, day: &str) {
 
 /// An operator with a day of October, and prices at which noise hardly matters.
 fn october() -> (World, Operator) {
+    october_with(0)
+}
+
+fn october_with(without_address: usize) -> (World, Operator) {
     let mut world = World::new();
-    load(&world, "2026-10-05");
+    load_with(&world, "2026-10-05", without_address);
     let folder = world.instance.policy_dir();
     product::write_preset(&folder, NonZeroU64::new(10).unwrap()).unwrap();
     let main = fs::read_to_string(folder.join("policy.toml")).unwrap();
@@ -159,5 +169,22 @@ fn a_new_list_counts_from_the_next_month_and_changes_no_earlier_plan() {
         );
         assert!(session.decide(&trend).unwrap().notes.iter().any(|note| note.contains("no trend")));
         assert!(ask(session, &trend)[0].abs_diff(2_000) < 150);
+    });
+}
+
+#[test]
+fn a_total_of_adults_follows_from_a_stored_answer_by_home_that_has_customers_without_one() {
+    let (_world, operator) = october_with(1_000);
+    release(&operator, "residents", "2026-10");
+    operator.in_session(|session| {
+        let by_home = "SELECT lad, COUNT(DISTINCT subscriber_id) FROM visit \
+            JOIN subscriber USING (subscriber_id) GROUP BY lad";
+        let stored = session.answer(&session.decide(by_home).unwrap()).unwrap();
+        assert_eq!(stored.rows.iter().flat_map(rows).count(), 2);
+        session.weighted = true;
+        let total = session.answer(&session.decide(PEOPLE).unwrap()).unwrap();
+        assert_eq!(total.paid[0].charged, privacy::Budget::ZERO);
+        let [adults, ..] = ask(session, PEOPLE);
+        assert!(adults.abs_diff(8_000) < 1_200, "{adults}");
     });
 }
