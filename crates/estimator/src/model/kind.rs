@@ -71,7 +71,7 @@ pub struct Traits {
     /// Whether it counts trips that stay in one district, of which a half may be under 2 km.
     pub(super) is_within_district: bool,
     pub(super) is_dated: bool,
-    /// Whether it counts the different visitors of all days and hours.
+    /// Whether it counts the different visitors of all days, whenever they were there.
     pub(super) is_of_different_visitors: bool,
     pub(super) is_timed: bool,
     pub(super) is_in_district: bool,
@@ -176,6 +176,12 @@ impl Traits {
         let kind = Kind::of(inference.view, origin, &labels)?;
         let is_of_movement = inference.view != View::Present && kind != Kind::Present;
         let hour = labels.hour().filter(|_| is_of_movement);
+        // Footfall has the people who are there at an hour, whose stays fill their silences. Other tables of stays have
+        // those who arrive then, and miss them as a band does.
+        let is_of_arrivals = hour.is_some()
+            && !kind.is_weighted()
+            && matches!(inference.view, View::Stay | View::ZonePresence)
+            && !release.properties().counts_non_residents();
         let is_by_mast =
             (is_of_movement || kind == Kind::DatedAway) && labels.segment() != Some(STAYERS[0]);
         let is_district = |key: Dimension| key.is_by_district() && !key.is_home();
@@ -211,10 +217,11 @@ impl Traits {
                 origin.source(method.of("group"), cell, |key| key != Dimension::Day),
             ],
             border_share: zone_masts.map_or(0.0, |masts| masts.max(ZONE_MASTS_MIN).sqrt().recip()),
-            is_banded: is_of_movement
-                && origin.keys.iter().any(|key| {
-                    is_band(*key) && !matches!(key, Dimension::Hour | Dimension::Daypart)
-                }),
+            is_banded: is_of_arrivals
+                || is_of_movement
+                    && origin.keys.iter().any(|key| {
+                        is_band(*key) && !matches!(key, Dimension::Hour | Dimension::Daypart)
+                    }),
             share_of_gain: if kind == Kind::Present { cell.share_of_gain } else { 0.0 },
             is_of_brief_stays: !kind.is_weighted()
                 && labels.of(Dimension::Dwell).is_some_and(|band| BRIEF_STAYS.contains(&band)),
@@ -225,8 +232,8 @@ impl Traits {
             is_dated: day.is_some(),
             is_of_different_visitors: kind.counts_different_visitors()
                 && day.is_none()
-                && hour.is_none(),
-            is_timed: hour.is_some(),
+                && (hour.is_none() || is_of_arrivals),
+            is_timed: hour.is_some() && !is_of_arrivals,
             is_in_district,
             cuts_through_town: is_in_district
                 && labels.places().any(|(key, code)| {

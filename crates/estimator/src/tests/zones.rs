@@ -41,3 +41,16 @@ fn the_fewer_masts_a_zone_has_the_more_of_its_visitors_are_put_back_and_the_less
 fn the_range_of_a_small_town_centre_reaches_its_different_visitors() {
     assert!(figure(&VISITORS, Some(3.0)).high.unwrap() > 10_000.0 * 9_610.0 / 3_784.0);
 }
+
+/// Of the 13,259 who arrive in the simulator's Luton centre on a weekday's evening, its eight masts see about 4,500.
+#[test]
+fn those_who_arrive_in_an_evening_are_missed_as_other_visitors_are() {
+    let keys = [(D::Zone, &["Centre"][..]), (D::Daypart, &["20-24"]), (D::DayType, &["weekday"])];
+    let mut release = Release::new("zone_visitors", "2026-10", "1-7").with(&keys, &[], |_| 4_500.0);
+    release.manifest.method = serde_json::from_str("4").unwrap();
+    zone_masts::record(&mut release.manifest, &[("Centre".to_owned(), 8.0)].into());
+    let request = Request::new(&crate::measure::PEOPLE);
+    let request = keys.iter().fold(request, |request, (key, labels)| request.only(*key, *labels));
+    let figure = Operator::of([release]).one(&request).figure().unwrap();
+    assert!(figure.value > 6_000.0 && figure.high.unwrap() > 13_259.0, "{figure:?}");
+}

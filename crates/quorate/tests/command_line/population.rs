@@ -163,7 +163,7 @@ fn weights_add_at_most_five_per_cent_of_error_to_present_people_and_to_flows() {
     assert_eq!(world.data(&["ledger", "budget"]), spent);
 
     // Most visits of such quiet phones leave no trace, so a seen visitor stands for far more than the census's weight.
-    let sql = "SELECT COUNT(DISTINCT subscriber_id) AS n FROM stay WHERE district = 'SG1' AND segment = 'visitor'";
+    let sql = "SELECT COUNT(DISTINCT subscriber_id) AS n FROM stay WHERE district = 'SG1' AND segment IN ('worker', 'visitor')";
     let [seen, estimated] = [&["query", sql][..], &["query", "--weighted", sql]]
         .map(|words| world.data(words)["rows"][0]["n"].as_f64().unwrap());
     let correction = estimated / seen / (found / customers);
