@@ -36,6 +36,8 @@ pub(super) struct Turnout {
     /// Half of their interval.
     pub noise: f64,
     pub usual: f64,
+    /// Whether the usual people are those of dates of the same kind.
+    pub has_like_dates: bool,
 }
 
 impl Turnout {
@@ -177,7 +179,15 @@ impl Estimator<'_> {
             for (rank, (date, people)) in alike.iter().enumerate() {
                 let (_, usual) = alike[middle + usize::from(rank <= middle)];
                 let noise = (people.hi - people.value).min(people.value - people.lo);
-                turnouts.insert(*date, Turnout { people: people.value, noise, usual: usual.value });
+                turnouts.insert(
+                    *date,
+                    Turnout {
+                        people: people.value,
+                        noise,
+                        usual: usual.value,
+                        has_like_dates: true,
+                    },
+                );
             }
         }
         turnouts

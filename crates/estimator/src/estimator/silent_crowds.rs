@@ -80,7 +80,8 @@ impl Estimator<'_> {
             // Departures are drawn within silences, so a short crowd shows faintly before it comes. That is left as seen.
             let balance = (turnout.excess().min(at_other_hours) - turnout.noise / 2.0) / peak;
             let longness = (4.0 * balance - 1.6).clamp(0.0, 1.0);
-            let is_faint = turnout.excess() < peak / 2.0;
+            // So is what may as well be an ordinary Saturday.
+            let is_left_as_seen = turnout.excess() < peak / 2.0 || !turnout.has_like_dates;
             let constant = longness * chosen.long_crowd + (1.0 - longness) * chosen.short_crowd;
             let mut gain = 1.0 + constant * unseen / (1.0 - unseen);
             let mut error = chosen.crowd_by_length;
@@ -97,10 +98,10 @@ impl Estimator<'_> {
                 (gain, error) = (measured, chosen.crowd_by_footfall);
             }
             let added = |gain: f64| (gain - 1.0) * turnout.excess() / turnout.people;
-            let likely = if is_faint { 0.0 } else { sureness * added(gain) };
+            let likely = if is_left_as_seen { 0.0 } else { sureness * added(gain) };
             // Among a country's instants, noise alone reaches far beyond the ordinary.
             let may_be_noise = by_footfall.is_none() && turnout.excess() < 2.0 * ordinary;
-            let may_be_none = is_faint || sureness < 1.0 || may_be_noise;
+            let may_be_none = is_left_as_seen || sureness < 1.0 || may_be_noise;
             let least = if may_be_none { added(0.0) } else { added(gain / error) };
             let source = Source::named("silent crowd").of(&labels[0]).of(&labels[1]);
             let whole = Quantity::exact(1.0 + likely).with_error(
@@ -138,9 +139,23 @@ impl Estimator<'_> {
             }
         }
         let instants = |hours: BTreeMap<u8, _>| {
-            hours.into_iter().map(|(hour, dates)| (hour, self.turnouts_of(dates))).collect()
+            hours.into_iter().map(|(hour, dates)| (hour, self.turnouts_of_all(dates))).collect()
         };
         Ok(seen.into_iter().map(|(place, hours)| (place, instants(hours))).collect())
+    }
+
+    /// A date without enough of its kind, such as the month's first Saturday, is held against the middle one of all dates.
+    fn turnouts_of_all(&self, mut dates: Vec<(Date, Ratio)>) -> BTreeMap<Date, Turnout> {
+        let mut turnouts = self.turnouts_of(dates.clone());
+        dates.sort_by(|(_, first), (_, second)| first.value.total_cmp(&second.value));
+        let middle = dates.get(dates.len().saturating_sub(1) / 2);
+        let usual = middle.map_or(0.0, |(_, people)| people.value);
+        for (date, people) in dates {
+            let noise = (people.hi - people.value).min(people.value - people.lo);
+            let turnout = Turnout { people: people.value, noise, usual, has_like_dates: false };
+            turnouts.entry(date).or_insert(turnout);
+        }
+        turnouts
     }
 
     /// How many more customers than usual visited a place on a date, if the reader may know.

@@ -75,3 +75,20 @@ fn one_instant_that_noise_ran_high_is_no_crowd_unless_footfall_rose_too() {
     assert!(present(0.0) < 7_100.0, "{}", present(0.0));
     assert!(present(3_000.0) > 8_500.0, "{}", present(3_000.0));
 }
+
+#[test]
+fn the_range_of_a_months_first_saturday_allows_for_the_silent_part_of_a_crowd() {
+    let dates = ["2026-10-01", "2026-10-02", "2026-10-03"];
+    let series = of_instants("daily_presence").with(
+        &[(D::PresentIn, &PLACES), (D::Day, &dates), (D::Daypart, &["00-06", "16-20"])],
+        &[],
+        |row| if row == ["LU3", dates[2], "16-20"] { 7_000.0 } else { 6_000.0 },
+    );
+    let operator = Operator::of([series]);
+    let highest = |place| {
+        let request = Request::new(&PRESENT).during(days(dates[2], 1));
+        let request = request.only(D::PresentIn, [place]).only(D::Daypart, ["16-20"]);
+        operator.one(&request).figure().unwrap().high.unwrap()
+    };
+    assert!(highest("LU3") > 11_000.0 && highest("LU2") < 7_000.0, "{}", highest("LU3"));
+}

@@ -50,7 +50,8 @@ fn those_who_arrive_in_an_evening_are_missed_as_other_visitors_are() {
     release.manifest.method = serde_json::from_str("4").unwrap();
     zone_masts::record(&mut release.manifest, &[("Centre".to_owned(), 8.0)].into());
     let request = Request::new(&crate::measure::PEOPLE);
-    let request = keys.iter().fold(request, |request, (key, labels)| request.only(*key, *labels));
+    let request =
+        keys.iter().fold(request, |request, (key, labels)| request.only(*key, [labels[0]]));
     let figure = Operator::of([release]).one(&request).figure().unwrap();
     assert!(figure.value > 6_000.0 && figure.high.unwrap() > 13_259.0, "{figure:?}");
 }

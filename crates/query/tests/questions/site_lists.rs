@@ -177,8 +177,8 @@ fn a_total_of_adults_follows_from_a_stored_answer_by_home_that_has_customers_wit
     let (_world, operator) = october_with(1_000);
     release(&operator, "residents", "2026-10");
     operator.in_session(|session| {
-        let by_home = "SELECT lad, COUNT(DISTINCT subscriber_id) FROM visit \
-            JOIN subscriber USING (subscriber_id) GROUP BY lad";
+        let by_home = "SELECT region, COUNT(DISTINCT subscriber_id) FROM visit \
+            JOIN subscriber USING (subscriber_id) GROUP BY region";
         let stored = session.answer(&session.decide(by_home).unwrap()).unwrap();
         assert_eq!(stored.rows.iter().flat_map(rows).count(), 2);
         session.weighted = true;
