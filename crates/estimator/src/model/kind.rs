@@ -252,7 +252,9 @@ impl Traits {
                 && labels.of(Dimension::PresentIn).is_some()
                 && labels.hour().is_some_and(|hour| BUSY_HOURS.contains(&hour)),
             // Census areas and hexagons are hardly larger than what a mast serves, and so may be a zone of unknown size.
+            // Zones are drawn around venues, so one date or hour of any zone is as unsure.
             is_in_small_place: is_by_mast && zone_masts.is_none() && (has_hexagons || is_in_zone)
+                || is_by_mast && is_in_zone && (day.is_some() || hour.is_some())
                 || is_in_district && !release.levels.is_empty(),
             // A home and a workplace are each found from many days.
             is_of_pair: is_in_district
@@ -264,16 +266,18 @@ impl Traits {
             has_short_trips: kind == Kind::Trips
                 && labels.of(Dimension::DistanceBand).is_none()
                 && labels.is_one_place_twice() != Some(false)
-                && release.question.as_ref().is_none_or(|question| {
-                    // A condition may leave the short ones out.
-                    question.selection.is_empty()
-                        && question.filters.iter().all(|filter| {
-                            filter.dimension != Dimension::DistanceBand
-                                && !is_place(filter.dimension)
-                        })
-                }),
+                && counts_trips_of_all_lengths(release),
         })
     }
+}
+
+/// A question's condition may leave the short ones out.
+fn counts_trips_of_all_lengths(release: &Manifest) -> bool {
+    release.question.as_ref().is_none_or(|question| {
+        let mut conditions = question.filters.iter().map(|filter| filter.dimension);
+        question.selection.is_empty()
+            && conditions.all(|key| key != Dimension::DistanceBand && !is_place(key))
+    })
 }
 
 impl Kind {
