@@ -319,7 +319,7 @@ fn named(dimensions: impl Iterator<Item = Dimension>) -> String {
 struct Places<'scope> {
     sectors: BTreeMap<Dimension, BTreeMap<&'scope str, Vec<usize>>>,
     numbers: BTreeMap<Option<(Dimension, Vec<&'scope str>)>, usize>,
-    /// An origin and a destination with the same served and unserved sectors are one place.
+    /// An origin and a destination with the same sectors, weighted or not, are one place.
     by_sectors: BTreeMap<[Vec<usize>; 2], usize>,
     all: Vec<Place>,
 }
@@ -352,7 +352,7 @@ impl<'scope> Work<'scope> {
                 }
             };
             *by_sectors
-                .entry([place.sectors.clone(), place.unserved_sectors.clone()])
+                .entry([place.sectors.clone(), place.sectors_without_weight.clone()])
                 .or_insert_with(|| {
                     all.push(place);
                     all.len() - 1
@@ -365,7 +365,7 @@ impl<'scope> Work<'scope> {
         let own: Vec<usize> = cell.places(role).map(|it| self.place(Some(it))).collect();
         own.into_iter().min_by_key(|number| {
             let place = &self.places.all[*number];
-            [place.sectors.len(), place.unserved_sectors.len()]
+            [place.sectors.len(), place.sectors_without_weight.len()]
         })
     }
 
@@ -411,7 +411,7 @@ impl<'scope> Work<'scope> {
                     value: group * customers / people.value,
                     noise,
                     spread: own.spread(),
-                    guess_error: 0.0,
+                    guess_error: self.places.all[base].uncounted_error,
                     customers,
                     unserved,
                 });

@@ -26,15 +26,14 @@ impl Weigher {
             sectors: zone.members().collect(),
             groups: zone.groups.clone(),
         });
+        let inherits_mixes = super::corrections::version_of(manifest).is_some();
         let census = weights::Census {
             hash: census.hash.clone(),
             zones: zones.collect(),
             is_regional: census.is_regional(),
+            adds_uncounted: inherits_mixes,
         };
-        Self {
-            weights: weights::Weigher::new(codes, residents, manifest, &census),
-            inherits_mixes: super::corrections::version_of(manifest).is_some(),
-        }
+        Self { weights: weights::Weigher::new(codes, residents, manifest, &census), inherits_mixes }
     }
 
     /// What the weights are based on.

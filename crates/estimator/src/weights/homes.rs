@@ -5,7 +5,11 @@
 //! customers of that group are, so a weight varies only as finely as both sources do.
 //!
 //! A census omits zones where nobody lives, so an omitted sector has no customers unless a published cell shows some.
-//! In an authority that the census covers, their adults are among those of its other zones. Elsewhere they have no weight.
+//! In an authority that the census covers, their adults are among those of its other zones.
+//!
+//! The customers of an authority that the census omits altogether are *uncounted*. They have no weight of their own, and
+//! take that of the other customers in any larger place. A district with 9,000 adults for 3,000 customers on one side of
+//! the border, and 1,000 uncounted customers on the other, has 12,000 adults.
 //!
 //! Adults for whom no customer stands, as in a town that the operator does not serve, are kept apart as *unserved*.
 
@@ -18,6 +22,7 @@ use reference::{AgeBand, Gender, Level, Pyramid};
 
 use super::inputs::Census;
 use super::{W_MAX, told};
+use crate::float;
 
 /// The age bands of women, then those of men.
 pub(super) const GROUPS: usize = 2 * AgeBand::ALL.len();
@@ -30,6 +35,9 @@ pub(super) type Groups = [bool; GROUPS];
 
 /// Rounds of raking: a further one moves no weight by a thousandth.
 const ROUNDS: usize = 6;
+
+/// Nothing says how large the sectors of an omitted authority are, so their fit starts far from its end.
+const ROUNDS_WITHOUT_CENSUS: usize = 60;
 
 /// The share of a group that the census does not have, so that raking can find customers in it.
 const TRACE: f64 = 1e-6;
@@ -75,6 +83,8 @@ pub(super) struct Homes {
     residents: Vec<f64>,
     /// The unserved adults of each sector that has any.
     unserved: BTreeMap<usize, ByGroup>,
+    /// The sectors with uncounted customers.
+    uncounted: BTreeMap<usize, Home>,
 }
 
 /// Some sectors together.
@@ -84,8 +94,10 @@ pub(super) struct Place {
     pub mass: Mass,
     /// The share by which its weight may be off because its districts have no figure of their own.
     pub guess_error: f64,
-    /// Those that have unserved adults, ascending.
-    pub unserved_sectors: Vec<usize>,
+    /// The part of that error which comes from uncounted customers.
+    pub uncounted_error: f64,
+    /// Those that have unserved adults or uncounted customers, ascending.
+    pub sectors_without_weight: Vec<usize>,
     unserved: ByGroup,
     sum: Home,
 }
@@ -104,8 +116,13 @@ impl Homes {
     pub fn of(codes: &Codes, residents: &Sheet, census: &Census) -> Self {
         let tables = tables(codes, residents);
         let expected = expected(codes, census);
+        let mut sizes: Vec<Option<f64>> =
+            expected.iter().map(|adults| Some(adults.as_ref()?.iter().sum())).collect();
+        let has_uncounted =
+            census.adds_uncounted && size_omitted_authorities(codes, &tables, &mut sizes);
+        let rounds = if has_uncounted { ROUNDS_WITHOUT_CENSUS } else { ROUNDS };
         let mut guesses = vec![None; expected.len()];
-        let totals = totals(codes, &tables, &expected, &mut guesses);
+        let totals = totals(codes, &tables, &sizes, rounds, &mut guesses);
         let home = |(at, total): (usize, &Option<(f64, f64)>)| {
             let (total, square) = (*total)?;
             let mut customers = expected[at].unwrap_or([1.0; GROUPS]);
@@ -125,6 +142,7 @@ impl Homes {
             all: totals.iter().enumerate().map(home).collect(),
             residents: totals.iter().map(|total| total.map_or(0.0, |(people, _)| people)).collect(),
             unserved: BTreeMap::new(),
+            uncounted: BTreeMap::new(),
         };
         for _ in 0..ROUNDS {
             tables.iter().rev().for_each(|it| homes.rake(codes, it));
@@ -143,12 +161,14 @@ impl Homes {
                 }
             }
         }
-        for (at, home) in homes.all.iter_mut().enumerate().filter(|(at, _)| expected[*at].is_none())
-        {
-            *home = home
-                .take()
-                .filter(|_| is_covered[at])
-                .map(|it| Home { adults: [0.0; GROUPS], ..it });
+        for sector in (0..expected.len()).filter(|sector| expected[*sector].is_none()) {
+            let Some(home) = homes.all[sector].take() else { continue };
+            let home = Home { adults: [0.0; GROUPS], ..home };
+            if is_covered[sector] {
+                homes.all[sector] = Some(home);
+            } else if census.adds_uncounted {
+                homes.uncounted.insert(sector, home);
+            }
         }
         homes
     }
@@ -225,29 +245,38 @@ impl Homes {
         let mut sectors: Vec<usize> = sectors.collect();
         sectors.sort_unstable();
         sectors.dedup();
-        let (mut unserved_sectors, mut unserved) = (Vec::new(), [0.0; GROUPS]);
+        let (mut sectors_without_weight, mut unserved) = (Vec::new(), [0.0; GROUPS]);
+        let mut uncounted = Home::default();
         for sector in &sectors {
             if let Some(adults) = self.unserved.get(sector) {
-                unserved_sectors.push(*sector);
+                sectors_without_weight.push(*sector);
                 unserved = std::array::from_fn(|at| unserved[at] + adults[at]);
+            } else if let Some(home) = self.uncounted.get(sector) {
+                sectors_without_weight.push(*sector);
+                uncounted.add(home);
             }
         }
         sectors.retain(is_known);
         let (mut sum, mut mass) = (Home::default(), Mass::default());
         for home in sectors.iter().filter_map(|it| self.all[*it].as_ref()) {
-            for at in 0..GROUPS {
-                sum.customers[at] += home.customers[at];
-                sum.adults[at] += home.adults[at];
-                sum.squares[at] += home.squares[at];
-            }
-            sum.square += home.square;
+            sum.add(home);
             mass += home.mass();
         }
+        for group in (0..GROUPS).filter(|group| sum.customers[*group] > 0.0) {
+            uncounted.adults[group] =
+                uncounted.customers[group] * sum.adults[group] / sum.customers[group];
+        }
+        sum.add(&uncounted);
+        let uncounted_customers: f64 = uncounted.customers.iter().sum();
+        let uncounted_error =
+            MARKET_ERROR * uncounted_customers / (mass.customers + uncounted_customers).max(1.0);
         Place {
-            guess_error: self.guess_error(&sectors) / mass.customers.max(1.0),
+            guess_error: uncounted_error
+                .hypot(self.guess_error(&sectors) / mass.customers.max(1.0)),
+            uncounted_error,
             sectors,
             mass,
-            unserved_sectors,
+            sectors_without_weight,
             unserved,
             sum,
         }
@@ -280,7 +309,7 @@ impl Homes {
     pub fn scale(&mut self, sectors: &[usize], factor: f64, noise: f64) {
         let all = self.residents(sectors);
         for &sector in sectors {
-            if let Some(home) = &mut self.all[sector] {
+            if let Some(home) = self.all[sector].as_mut().or(self.uncounted.get_mut(&sector)) {
                 home.customers = home.customers.map(|customers| factor * customers);
                 home.square += noise.powi(2) * self.residents[sector] / all;
             }
@@ -289,6 +318,16 @@ impl Homes {
 }
 
 impl Home {
+    /// Takes in the people of another sector.
+    fn add(&mut self, other: &Self) {
+        for group in 0..GROUPS {
+            self.customers[group] += other.customers[group];
+            self.adults[group] += other.adults[group];
+            self.squares[group] += other.squares[group];
+        }
+        self.square += other.square;
+    }
+
     pub fn mass(&self) -> Mass {
         Mass::of(self.customers.iter().sum(), self.adults.iter().sum())
     }
@@ -410,18 +449,46 @@ fn expected(codes: &Codes, census: &Census) -> Vec<Option<ByGroup>> {
     all
 }
 
+/// Gives the average size to the sectors of each authority that has published residents and no census, so that they get
+/// their part of a district across its border. Returns whether there is such an authority.
+fn size_omitted_authorities(
+    codes: &Codes,
+    tables: &[Table<'_>],
+    sizes: &mut [Option<f64>],
+) -> bool {
+    let average =
+        sizes.iter().flatten().sum::<f64>() / float(sizes.iter().flatten().count().max(1));
+    let has_residents = |code: &str| {
+        tables.iter().any(|table| {
+            let column = table.by.iter().find(|(_, key)| *key == Dimension::Lad);
+            column.is_some_and(|(column, _)| {
+                table.rows.iter().any(|row| row.people.is_some() && row.labels[*column] == *code)
+            })
+        })
+    };
+    let mut omitted = sectors_by_label(codes, Dimension::Lad);
+    omitted.retain(|code, sectors| {
+        sectors.iter().all(|sector| sizes[*sector].is_none()) && has_residents(code)
+    });
+    for sector in omitted.values().flatten() {
+        sizes[*sector] = Some(average.max(1.0));
+    }
+    !omitted.is_empty()
+}
+
 /// The customers of each sector with the square of half their interval; `None` where no place around it is published.
-/// `guesses` is told of those that share a place with other districts.
+/// `sizes` are the adults of the inhabited sectors. `guesses` is told of those that share a place with other districts.
 fn totals(
     codes: &Codes,
     tables: &[Table<'_>],
-    expected: &[Option<ByGroup>],
+    sizes: &[Option<f64>],
+    rounds: usize,
     guesses: &mut [Option<Guess>],
 ) -> Vec<Option<(f64, f64)>> {
     let places: Vec<(&[usize], Ratio)> = tables.iter().flat_map(Table::whole_places).collect();
-    let size = |at: &usize| expected[*at].map_or(1.0, |adults| adults.iter().sum::<f64>());
-    let mut totals: Vec<Option<(f64, f64)>> = vec![None; expected.len()];
-    let mut is_settled = vec![false; expected.len()];
+    let size = |at: &usize| sizes[*at].unwrap_or(1.0);
+    let mut totals: Vec<Option<(f64, f64)>> = vec![None; sizes.len()];
+    let mut is_settled = vec![false; sizes.len()];
     for (place, (sectors, people)) in places.iter().enumerate() {
         let half = (people.hi - people.lo) / 2.0;
         let (mut rest, mut square) = (people.value, half * half);
@@ -431,8 +498,7 @@ fn totals(
         }
         let open =
             sectors.iter().copied().filter(|it| !std::mem::replace(&mut is_settled[*it], true));
-        let (listed, omitted): (Vec<usize>, Vec<usize>) =
-            open.partition(|it| expected[*it].is_some());
+        let (listed, omitted): (Vec<usize>, Vec<usize>) = open.partition(|it| sizes[*it].is_some());
         let takers = if !listed.is_empty() {
             // A town's operator publishes its region too, and has nobody to stand for the other towns.
             let hidden_adults: f64 = listed.iter().map(size).sum();
@@ -440,7 +506,7 @@ fn totals(
                 continue;
             }
             // Noise may leave nothing over. Within it, hidden sectors have customers as the whole place has.
-            let adults: f64 = sectors.iter().filter(|it| expected[**it].is_some()).map(size).sum();
+            let adults: f64 = sectors.iter().filter(|it| sizes[**it].is_some()).map(size).sum();
             let usual = people.value * hidden_adults / adults;
             rest = rest.max(usual.min(square.sqrt()));
             listed
@@ -463,7 +529,7 @@ fn totals(
         }
     }
     // Levels may cut across each other, and the first to reach a sector knew nothing of the others.
-    for (sectors, people) in (0..ROUNDS).flat_map(|_| places.iter().rev()) {
+    for (sectors, people) in (0..rounds).flat_map(|_| places.iter().rev()) {
         let found: f64 =
             sectors.iter().filter_map(|it| totals[*it]).map(|(customers, _)| customers).sum();
         for at in *sectors {

@@ -13,6 +13,9 @@ pub struct Census {
     pub zones: Vec<CensusZone>,
     /// Whether customers also live outside the geography.
     pub is_regional: bool,
+    /// Whether the customers of an authority that it omits are added to the places around them. Earlier answers keep
+    /// their weights without.
+    pub adds_uncounted: bool,
 }
 
 /// One zone of a census.

@@ -4,6 +4,7 @@ use reference::{Hexagons, Levels, Shape, System};
 use vault::population::Population;
 
 use super::*;
+use crate::publish::corrections;
 
 const HOMES: [Dimension; 5] =
     [Dimension::Sector, Dimension::District, Dimension::Lad, Dimension::Area, Dimension::Region];
@@ -174,4 +175,75 @@ fn a_region_with_unserved_towns_has_the_residents_of_its_census_and_lower_bounds
         let has_upper_end = [0, 1].map(|row| audience[&row].ranges[0][1].is_some());
         assert_eq!(has_upper_end, [served == towns.len(), true], "{served} towns");
     }
+}
+
+/// Districts of the built-in geography reach across the borders of authorities.
+#[test]
+fn a_place_that_the_census_covers_in_part_has_the_adults_of_all_its_customers() {
+    let land = Geography::built_in();
+    let codes = Codes::new(land, SiteList::built_in(), &["SG".to_owned(), "SN".to_owned()]);
+    let plan = PrivatePlan {
+        subject: "residents".into(),
+        view: View::Subscriber,
+        codes: codes.clone(),
+        ..plan()
+    };
+    let keys = [Dimension::District, Dimension::Lad, Dimension::Area];
+    let places = keys.map(|key| weights::sectors_by_label(&codes, key));
+    let mut of_corrections = manifest(0.0);
+    corrections::record(Some(corrections::VERSION), &mut of_corrections);
+    let mut partly_covered = 0;
+    for seed in 0..20 {
+        let (mut random, mut census) = (fastrand::Rng::with_seed(seed), Population::default());
+        let (mut customers, mut adults) = (BTreeMap::new(), BTreeMap::new());
+        let mut is_counted = BTreeMap::new();
+        for authority in places[1].values() {
+            // An operator has few customers beyond the town whose census it loads, or as many as there.
+            let has_census = random.u8(..3) > 0;
+            let usual = if has_census { 1_000 } else { random.u32(200..1_000) };
+            let weight = if has_census { 4.0 } else { 3.0 + 2.0 * random.f64() };
+            for &sector in authority {
+                let people = random.u32(usual * 8 / 10..usual * 12 / 10);
+                customers.insert(sector, people);
+                adults.insert(sector, weight * f64::from(people));
+                is_counted.insert(sector, has_census);
+                if has_census {
+                    let code = land.sectors[sector].code.clone();
+                    census.groups.insert((code, None, None), 4 * u64::from(people));
+                }
+            }
+        }
+        let (mut rows, mut all_sectors) = (Vec::new(), Vec::new());
+        for (column, (key, zones)) in keys.iter().zip(&places).enumerate() {
+            for (code, sectors) in zones {
+                let mut labels = [ALL; 3];
+                labels[column] = code;
+                let people: u32 = sectors.iter().map(|sector| customers[sector]).sum();
+                rows.push(row(key.name(), &labels, Some(people.into())));
+                all_sectors.push((code, sectors));
+            }
+        }
+        let residents = sheet(&keys, rows);
+        let weighted = Weigher::new(&codes, &residents, &of_corrections, &census.census(land))
+            .weigh(&plan, &residents);
+        for (position, (code, sectors)) in all_sectors.into_iter().enumerate() {
+            let counted = sectors.iter().filter(|sector| is_counted[*sector]).count();
+            let Some(found) = weighted.rows.get(&position) else {
+                assert_eq!(counted, 0, "seed {seed}: {code} has no figure");
+                continue;
+            };
+            let truth: f64 = sectors.iter().map(|sector| adults[sector]).sum();
+            let number = |figure: i64| f64::from(i32::try_from(figure).unwrap());
+            let [low, high] = found.ranges[0].map(|end| number(end.unwrap()));
+            let value = number(found.people.unwrap().value);
+            let said = format!("seed {seed}, {code}: {value} ({low} to {high}) for {truth}");
+            assert!(low <= truth && truth <= high, "{said}");
+            assert!((value / truth - 1.0).abs() < 0.35, "{said}");
+            if counted == sectors.len() {
+                assert!((value / truth - 1.0).abs() < 0.002 && high < 1.05 * value, "{said}");
+            }
+            partly_covered += usize::from(counted < sectors.len());
+        }
+    }
+    assert!(partly_covered > 100, "{partly_covered}");
 }
