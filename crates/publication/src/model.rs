@@ -238,7 +238,7 @@ declare! {
                 DWELL,
                 bin(D::Segment, "what the person is in that district:"),
                 bin(D::Night, "yes if most of the stay lay between 20:00 and 08:00, else no"),
-                bin(D::VisitFrequency, "the person's loaded days with a stay in that district, where new is one day:"),
+                bin(D::VisitFrequency, "the person's days with a stay in that district, and at a regular place its probable silent days; new is one day:"),
                 DISTRICT, OBSERVED,
             ] });
         /// One row for each way from a stay to the next.
