@@ -21,7 +21,7 @@ use std::time::Instant;
 use crate::Outcome;
 use crate::cargo::{TestProgram, cargo, succeeds};
 use crate::{advisories, tools};
-pub(crate) use build::program;
+pub(crate) use build::{linting, program};
 use change::Change;
 use runner::Job;
 pub(crate) use summary::Skip;

@@ -1,30 +1,87 @@
 //! `cargo xtask fuzz`: coverage-guided fuzzing of the parsers of untrusted input.
 //!
-//! libFuzzer needs g++ and a stable toolchain. The parsers and their decoders are built apart from the workspace
-//! (`fuzz/`), without DataFusion's engine. Inputs that reach something new stay beside the build; a crash ends the
+//! libFuzzer needs g++ and a stable toolchain. Inputs that reach something new stay beside the build; a crash ends the
 //! task, and its input is named.
 
 use std::collections::BTreeSet;
+use std::error::Error;
 use std::fs::{self, DirEntry};
 use std::io;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
 use toml::{Table, Value};
 
-use crate::Outcome;
-use crate::cargo::{cargo, plain, target_folder};
+use crate::cargo::{cargo, plain, succeeds, target_folder};
+use crate::{Outcome, check};
 
-/// What may be fuzzed, and whether its inputs are SQL. `docs/design/testing.md` says what each reads.
-const TARGETS: [(&str, bool); 8] = [
-    ("packets", false),
-    ("bodies", false),
-    ("statements", true),
-    ("shapes", false),
-    ("tables", false),
-    ("values", false),
-    ("releases", false),
-    ("proofs", false),
+/// What may be fuzzed. `docs/design/testing.md` says what each reads.
+const TARGETS: [Target; 11] = [
+    Target::apart("packets"),
+    Target::apart("bodies"),
+    Target { is_sql: true, ..Target::apart("statements") },
+    Target::apart("shapes"),
+    Target::apart("tables"),
+    Target::apart("values"),
+    Target::apart("releases"),
+    Target::apart("proofs"),
+    Target::whole("deliveries", &["crates/ingest/src/", "crates/vault/templates/mapping/"]),
+    Target::whole(
+        "settings",
+        &["crates/access/src/agreement", "crates/planning/src/policy", "crates/vault/src/instance"],
+    ),
+    Target { is_sql: true, ..Target::whole("questions", &["crates/query/src/"]) },
 ];
+
+struct Target {
+    name: &'static str,
+    is_sql: bool,
+    build: Build,
+}
+
+enum Build {
+    /// A program of `fuzz/`, instrumented with all its libraries.
+    Apart,
+    /// A part of `xtask/fuzzer`, which has our whole crates. Its readers' paths start with these.
+    Whole(&'static [&'static str]),
+}
+
+impl Target {
+    const fn apart(name: &'static str) -> Self {
+        Self { name, is_sql: false, build: Build::Apart }
+    }
+
+    const fn whole(name: &'static str, readers: &'static [&'static str]) -> Self {
+        Self { name, is_sql: false, build: Build::Whole(readers) }
+    }
+
+    /// Builds its program.
+    fn built(&self, root: &Path) -> Result<PathBuf, Box<dyn Error>> {
+        let (name, folder) = (self.name, target_folder(root));
+        if let Build::Whole(_) = self.build {
+            // With a wrapper of its own, Cargo keeps our crates apart from the check's, and shares all others.
+            let mut build = check::linting(root);
+            build.env("RUSTC_WORKSPACE_WRAPPER", root.join("xtask/fuzzer/instrument"));
+            build.args(["build", "--workspace", "--example=fuzzer"]);
+            succeeds(build.arg("--features=quorate-fuzzer/libfuzzer"))?;
+            return Ok(folder.join("debug/examples/fuzzer"));
+        }
+        // Named, so that build scripts are built without coverage.
+        let host = "x86_64-unknown-linux-gnu";
+        let mut build = cargo(root);
+        build.args(["build", "--quiet", "--release", "--manifest-path", "fuzz/Cargo.toml"]);
+        build.args(["--target", host, "--features", name, "--bin", name]);
+        succeeds(build.env("CARGO_TARGET_DIR", folder.join("fuzz")).env("RUSTFLAGS", COVERAGE))?;
+        Ok(folder.join("fuzz").join(host).join("release").join(name))
+    }
+
+    /// Its program, which may work in a new folder.
+    fn command(&self, program: &Path, scratch: &Path) -> Command {
+        let mut fuzzer = plain(program);
+        fuzzer.env("QUORATE_FUZZ", self.name).env("QUORATE_FUZZ_FOLDER", scratch);
+        fuzzer
+    }
+}
 
 /// Coverage instrumentation, as cargo-fuzz sets it up without a sanitizer.
 const COVERAGE: &str = "--cfg fuzzing -Cpasses=sancov-module -Ccodegen-units=4 \
@@ -36,7 +93,7 @@ const KEPT_MOST: usize = 300;
 
 #[derive(clap::Args)]
 pub(crate) struct Arguments {
-    /// Only these: packets, bodies, statements, shapes, tables, values, releases, proofs.
+    /// Only these: packets, bodies, statements, shapes, tables, values, releases, proofs, deliveries, settings, questions.
     targets: Vec<String>,
     /// For how long each.
     #[arg(long, default_value_t = 60)]
@@ -48,29 +105,25 @@ pub(crate) struct Arguments {
 
 pub(crate) fn run(arguments: &Arguments, root: &Path) -> Outcome {
     let target = target_folder(root).join("fuzz");
-    // Named, so that build scripts are built without it.
-    let host = "x86_64-unknown-linux-gnu";
-    let names = TARGETS.map(|(name, _)| name);
+    let names = TARGETS.map(|target| target.name);
     if let Some(unknown) = arguments.targets.iter().find(|name| !names.contains(&name.as_str())) {
         return Err(format!("`{unknown}` is not a target; allowed: {}", names.join(", ")).into());
     }
-    for (name, is_sql) in TARGETS {
+    for chosen @ Target { name, is_sql, .. } in TARGETS {
         if !arguments.targets.is_empty() && !arguments.targets.iter().any(|it| it == name) {
             continue;
         }
-        let build = ["build", "--quiet", "--release", "--manifest-path", "fuzz/Cargo.toml"];
-        let mut build_one = cargo(root);
-        build_one.args(build).args(["--target", host, "--features", name, "--bin", name]);
-        build_one.env("CARGO_TARGET_DIR", &target).env("RUSTFLAGS", COVERAGE);
-        if !build_one.status()?.success() {
-            return Err(format!("{name}: the reader cannot be built").into());
-        }
-        let program = target.join(host).join("release").join(name);
+        let program = chosen.built(root)?;
         let (found, kept) = (target.join("corpus").join(name), root.join("fuzz/corpus").join(name));
-        fs::create_dir_all(&found)?;
-        fs::create_dir_all(&kept)?;
-        let mut fuzzer = plain(&program);
-        fuzzer.arg(&found).arg(&kept).arg(format!("-max_total_time={}", arguments.minutes * 60));
+        let scratch = tempfile::tempdir()?;
+        let seeds = scratch.path().join("seeds");
+        for folder in [&found, &kept, &seeds] {
+            fs::create_dir_all(folder)?;
+        }
+        let mut fuzzer = chosen.command(&program, scratch.path());
+        fuzzer
+            .args([&found, &kept, &seeds])
+            .arg(format!("-max_total_time={}", arguments.minutes * 60));
         // A message that takes a second or 300 MB to read is a finding; a busy machine is not.
         fuzzer.args([
             "-timeout=10",
@@ -92,7 +145,9 @@ pub(crate) fn run(arguments: &Arguments, root: &Path) -> Outcome {
                 fs::remove_dir_all(&smallest)?;
             }
             fs::create_dir_all(&smallest)?;
-            let merged = plain(&program)
+            let scratch = tempfile::tempdir()?;
+            let merged = chosen
+                .command(&program, scratch.path())
                 .args(["-merge=1", "-timeout=10"])
                 .args([&smallest, &kept, &found])
                 .status()?;
@@ -119,8 +174,14 @@ pub(crate) fn targets_of(
     is_changed: &dyn Fn(&str) -> bool,
 ) -> io::Result<Vec<String>> {
     let mut names = Vec::new();
-    for (name, _) in TARGETS {
-        if sources(root, name)?.iter().any(|start| is_changed(start)) {
+    for Target { name, build, .. } in TARGETS {
+        let starts = match build {
+            Build::Apart => sources(root, name)?,
+            Build::Whole(readers) => {
+                readers.iter().chain(&["xtask/fuzzer/"]).map(|start| (*start).to_owned()).collect()
+            }
+        };
+        if starts.iter().any(|start| is_changed(start)) {
             names.push(name.to_owned());
         }
     }
@@ -207,7 +268,8 @@ mod tests {
     fn every_target_is_run_compiled_by_the_check_seeded_and_described() {
         let fuzz = manifest(&root().join("fuzz")).unwrap();
         let names = each(&fuzz, "bin", "name");
-        assert_eq!(names, TARGETS.map(|(name, _)| name), "fuzz/Cargo.toml against TARGETS");
+        let apart = TARGETS.iter().filter(|target| matches!(target.build, Build::Apart));
+        assert!(apart.map(|target| target.name).eq(&names), "fuzz/Cargo.toml against TARGETS");
 
         let compiled =
             each(&manifest(&root().join("xtask/standalone")).unwrap(), "example", "path");
@@ -218,6 +280,11 @@ mod tests {
                 compiled.contains(&format!("../../fuzz/{path}")),
                 "xtask/standalone lacks {name}"
             );
+        }
+        for Target { name, build, .. } in TARGETS {
+            if let Build::Whole(readers) = build {
+                assert!(readers.iter().all(|start| root().join(start).exists()), "{name}");
+            }
             assert!(page.contains(&format!("| `{name}` |")), "testing.md lacks {name}");
             let seeds = fs::read_dir(root().join("fuzz/corpus").join(name));
             assert!(seeds.is_ok_and(|seeds| seeds.count() > 0), "fuzz/corpus lacks {name}");
@@ -232,9 +299,9 @@ mod tests {
             ("fuzz/src/shared/digests.rs", &["releases", "proofs"]),
             ("crates/server/src/postgres/messages.rs", &["packets"]),
             // Of a folder, only the modules that a target declares, with their submodules.
-            ("crates/ingest/src/record/crs.rs", &["shapes"]),
-            ("crates/ingest/src/record/calendar.rs", &[]),
-            ("crates/ingest/src/readers/rows/workbook/parts.rs", &["tables"]),
+            ("crates/ingest/src/record/crs.rs", &["shapes", "deliveries"]),
+            ("crates/ingest/src/record/calendar.rs", &["deliveries"]),
+            ("crates/ingest/src/readers/rows/workbook/parts.rs", &["tables", "deliveries"]),
             ("crates/register/src/release/floor.rs", &["proofs"]),
             // `releases` has this crate only through `publication`.
             ("crates/reference/src/label.rs", &["values", "releases"]),

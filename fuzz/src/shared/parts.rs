@@ -1,6 +1,6 @@
 //! Cuts one input into several files or texts, which follow each other with `|next|` between them.
 
-const NEXT: &[u8] = b"|next|";
+pub const NEXT: &[u8] = b"|next|";
 
 /// The parts of an input; there is always a first one.
 pub fn split(input: &[u8]) -> Vec<&[u8]> {

@@ -15,7 +15,7 @@ use super::watch::PROGRESS_EVERY;
 use crate::cargo::{TestProgram, cargo, succeeds, target_folder};
 
 /// Cargo, set up for this build.
-pub(super) fn linting(root: &Path) -> Command {
+pub(crate) fn linting(root: &Path) -> Command {
     let mut cargo = cargo(root);
     cargo.args(["--locked", "--quiet"]).env("RUSTC_WORKSPACE_WRAPPER", "clippy-driver");
     if env::var_os("RUSTC_WRAPPER").is_none() {
