@@ -16,7 +16,7 @@ import re
 import subprocess
 import sys
 import warnings
-from argparse import Namespace
+from argparse import ArgumentParser, Namespace
 from collections.abc import Iterator
 from io import StringIO
 from pathlib import Path
@@ -30,6 +30,9 @@ from scipy.spatial import cKDTree
 
 # Masts cannot tell a nearer workplace from the home.
 COMMUTE_M = 1000
+
+# Stops within so many metres of a place count towards it as a workplace.
+WORKPLACE_M = 500
 
 LARGEST = """floor = 50
 dpia = "clones"
@@ -57,7 +60,8 @@ def workplace(stops: pd.DataFrame, days: int) -> complex:
     )
     places = np.unique(stops.point[abs(stops.point) >= 500])
     counts = [
-        (minutes[(abs(stops.point - place) < 500) & (abs(stops.point) >= 500)].sum(0) >= 120).sum() for place in places
+        (minutes[(abs(stops.point - place) < WORKPLACE_M) & (abs(stops.point) >= 500)].sum(0) >= 120).sum()
+        for place in places
     ]
     return places[np.argmax(counts)] if counts and max(counts) >= 0.4 * len(mornings) else 0j
 
@@ -276,15 +280,16 @@ def measure(root: Path, people: pd.DataFrame, stops: pd.DataFrame, options: Name
     return pd.DataFrame.from_dict(result, orient="index")
 
 
-def main() -> None:
-    parser = diaries.arguments(__doc__, "quorate", "diaries")
-    for name in "--stops", "--times", "--keep":
-        parser.add_argument(name, type=Path)
-    for name in "--own", "--largest", "--homes", "--city", "--json":
-        parser.add_argument(name, action="store_true")
-    parser.add_argument("--peer", type=int, default=0)
+def add_arguments(parser: ArgumentParser) -> None:
+    """Those that `lives` reads, beside --times."""
+    parser.add_argument("--stops", type=Path)
+    parser.add_argument("--own", action="store_true")
     parser.add_argument("--district-km", type=float, default=5, help="the side of the inner districts")
-    options, rng = parser.parse_args(), np.random.default_rng(7)
+
+
+def lives(options: Namespace) -> tuple[pd.DataFrame, pd.DataFrame]:
+    """The people and their stops. From then on the module of diaries has their districts and their phones."""
+    rng = np.random.default_rng(7)
     diaries.EDGES[4:-4] *= options.district_km / 5
 
     def dealt(file: Path) -> Array:
@@ -304,6 +309,19 @@ def main() -> None:
         else diaries.lives(options)
     )
     people["commutes"] &= abs(people.work - people.home) >= COMMUTE_M
+    return people, stops
+
+
+def main() -> None:
+    parser = diaries.arguments(__doc__, "quorate", "diaries")
+    add_arguments(parser)
+    for name in "--times", "--keep":
+        parser.add_argument(name, type=Path)
+    for name in "--largest", "--homes", "--city", "--json":
+        parser.add_argument(name, action="store_true")
+    parser.add_argument("--peer", type=int, default=0)
+    options = parser.parse_args()
+    people, stops = lives(options)
     diaries.lives = lambda options: (people, stops)
     with TemporaryDirectory() as name:
         root = (options.keep or Path(name)).resolve()

@@ -12,10 +12,11 @@ import numpy as np
 import pandas as pd
 from scipy.spatial import cKDTree
 
-sys.path += [str(Path(__file__).parents[1] / folder) for folder in ("diaries", "leeds")]
+sys.path += [str(Path(__file__).parents[1] / folder) for folder in ("diaries", "leeds")] + [str(Path(__file__).parents[1])]
 diaries: Any = importlib.import_module("diaries")
 replay: Any = importlib.import_module("score_replay")
 leeds: Any = importlib.import_module("world")
+traces: Any = importlib.import_module("traces.score")
 
 LEEDS_ADULTS = 632_000
 SECTORS = Path(__file__).parents[2] / "crates/reference/pack/sectors.csv.gz"
@@ -26,6 +27,7 @@ class Lives:
     """`zones` gives the district and the authority of points; `init` has the geography's options of `quorate init`.
 
     `sectors` gives the rows of the built-in geography's sectors for points, if the world lies in it.
+    `workplace_m` is the radius of a workplace: a diary has one point, and a trace has the buildings of a campus.
     """
 
     people: pd.DataFrame
@@ -33,6 +35,7 @@ class Lives:
     zones: Callable[[np.ndarray], tuple[pd.Categorical, pd.Categorical]]
     init: list[str]
     sectors: Callable[[np.ndarray], pd.DataFrame] | None = None
+    workplace_m: float = 0
 
 
 def write_events(folder: Path, options: Namespace, people: pd.DataFrame, stops: pd.DataFrame) -> None:
@@ -58,13 +61,14 @@ def district_middles(lives: Lives) -> pd.DataFrame:
 def in_model_town(folder: Path, options: Namespace, _data: Path) -> Lives:
     if options.radio:
         replay.replace(options)
-    people, stops = diaries.lives(options)
+    people, stops = traces.lives(options) if options.times else diaries.lives(options)
     write_events(folder, options, people, stops)
 
     def codes(points: np.ndarray, level: str) -> pd.Categorical:
         return pd.Categorical.from_codes(diaries.zone(points, level), [f"{level}{code:04}" for code in range(1200)])
 
-    return Lives(people, stops, lambda points: (codes(points, "D"), codes(points, "L")), [])
+    workplace_m = traces.WORKPLACE_M if options.stops else 0
+    return Lives(people, stops, lambda points: (codes(points, "D"), codes(points, "L")), [], workplace_m=workplace_m)
 
 
 def by_postcodes(raw: Path, people: pd.DataFrame, stops: pd.DataFrame) -> Lives:

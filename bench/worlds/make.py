@@ -38,6 +38,10 @@ WORLDS = {
     "fresh-leeds-24": "leeds --events 24 --people 90000 --days 7 --seed 32 --spacing 0.7 --burst 3",
     "fresh-diaries-200": "diaries --events 200 --people 16000 --days 7 --seed 33 --coupled --habits 3",
     "other-postcodes-12": "leeds --events 12 --people 100000 --days 14 --seed 34 --postcodes --pingpong 1.5",
+    "sparse-diaries-5": "diaries --events 5 --people 40000 --days 14 --seed 51",
+    "phones-students": "diaries --people 30000 --days 14 --seed 52 --district-km 2.5 --own "
+    "--stops traces/sl-stops.csv --times traces/sl-calls.csv",
+    "phones-copenhagen": "diaries --people 30000 --days 14 --seed 53 --times traces/cns-calls.csv",
     "months-steady": "diaries --events 18 --people 50000 --days 16 --days-before 8 --seed 41 --coupled",
     "months-rising": "diaries --events 24 --people 50000 --days 16 --days-before 8 --seed 42 --rise 1.2",
     "months-demo": "demo --seed 43",
@@ -95,6 +99,7 @@ def make(program: Path, data: Path, world: Path, scratch: Path) -> None:
         return
     words = [str(data / word) if word.endswith(".csv") else word for word in words]
     parser = lives.replay.arguments("diaries")
+    lives.traces.add_arguments(parser)
     parser.add_argument("--days-before", type=int, default=0, choices=[0, 8, 15], help="in the earlier month")
     parser.add_argument("--rise", type=float, default=1, help="how many times as many people go out afterwards")
     parser.add_argument("--postcodes", action="store_true", help="Leeds by postcodes instead of census areas")

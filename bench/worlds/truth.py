@@ -42,7 +42,8 @@ def database(
     def first_that_holds(tests: list[np.ndarray], names: list[str]) -> pd.Categorical:
         return pd.Categorical.from_codes(np.select(tests, [0, 1], 2), names)
 
-    at_home, at_work = point == people.home.values[person], works & (point == people.work.values[person])
+    at_home = point == people.home.values[person]
+    at_work = works & (abs(point - people.work.values[person]) <= lives.workplace_m)
     in_own_district = [place == home_place[person], works & (place == work_place[person])]
     stay = {"person": person, "arrives": stays.start.values, "leaves": stays.end.values}
     stay |= {"x": point.real, "y": point.imag, "present_in": place, "present_lad": place_lad}

@@ -8,7 +8,7 @@ use crate::{Outcome, check};
 /// What the crate `accuracy` is told.
 #[derive(clap::Args)]
 pub(crate) struct Arguments {
-    /// `score`, `statements`, `fit` or `page`, and the folders of worlds; see docs/estimates.md.
+    /// `score`, `cells`, `statements`, `fit` or `page`, and the folders of worlds; see docs/estimates.md.
     #[arg(allow_hyphen_values = true)]
     words: Vec<String>,
 }

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-use accuracy::score::{OF_PLACE, Score, ScoredCell, Scores, scored_cells};
+use accuracy::score::{OF_PLACE, Score, ScoredCell, Scores, scored_cells, write_cells};
 use accuracy::statements::{self, Tallies};
 use accuracy::{Result, World, by_measure, fit, page};
 use clap::{Parser, ValueEnum};
@@ -17,7 +17,7 @@ use estimator::{Basis, Model};
 struct Arguments {
     task: Task,
     /// The folders of the worlds.
-    #[arg(required_if_eq_any = [("task", "score"), ("task", "statements"), ("task", "fit")])]
+    #[arg(required_if_eq_any = [("task", "score"), ("task", "cells"), ("task", "statements"), ("task", "fit")])]
     worlds: Vec<PathBuf>,
     /// The file of constants, which `fit` rewrites.
     #[arg(long, default_value = "crates/estimator/src/constants.toml")]
@@ -31,6 +31,8 @@ struct Arguments {
 enum Task {
     /// The ranges of all cells, as released and as estimated.
     Score,
+    /// Each of those cells with its truth, as CSV.
+    Cells,
     /// Findings, changes, ranks and comparisons.
     Statements,
     /// Choose the constants.
@@ -56,6 +58,9 @@ fn run(arguments: &Arguments) -> Result<()> {
         arguments.worlds.iter().map(|folder| World::read(folder)).collect::<Result<_>>()?;
     match arguments.task {
         Task::Score => score(&worlds, &Model::parse(&text)?, arguments.figures),
+        Task::Cells => {
+            write_cells(&cells_of(&worlds, &Model::parse(&text)?)?, std::io::stdout().lock())
+        }
         Task::Statements => score_statements(&worlds, &Model::parse(&text)?),
         Task::Fit => fit_to(&worlds, &text, &arguments.constants),
         Task::Page => write_page(&worlds, &Model::parse(&text)?),
@@ -90,11 +95,16 @@ fn fit_to(worlds: &[World], text: &str, constants: &Path) -> Result<()> {
     Ok(())
 }
 
-fn score(worlds: &[World], model: &Model, by_figure: bool) -> Result<()> {
+fn cells_of(worlds: &[World], model: &Model) -> Result<Vec<ScoredCell>> {
     let mut cells = Vec::new();
     for world in worlds {
         cells.extend(scored_cells(world, model)?);
     }
+    Ok(cells)
+}
+
+fn score(worlds: &[World], model: &Model, by_figure: bool) -> Result<()> {
+    let cells = cells_of(worlds, model)?;
     let headline = || {
         cells.iter().filter(|cell| {
             cell.basis == Basis::Customers && OF_PLACE.contains(&cell.product.as_str())

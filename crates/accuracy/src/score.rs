@@ -73,6 +73,7 @@ pub struct ScoredCell {
     pub kind: String,
     /// Whom it counts.
     pub basis: Basis,
+    labels: String,
     truth: f64,
     weight: f64,
     released: Stated,
@@ -122,6 +123,7 @@ pub fn scored_cells(world: &World, model: &Model) -> Result<Vec<ScoredCell>> {
             kind: Traits::of(origin, cell)
                 .map_or("as released".to_owned(), |traits| traits.kind.name()),
             basis: figure.basis,
+            labels: cell.labels.join("|"),
             truth: *truth,
             weight,
             released: Stated {
@@ -133,6 +135,24 @@ pub fn scored_cells(world: &World, model: &Model) -> Result<Vec<ScoredCell>> {
         })
     };
     Ok(cells.iter().zip(weights(&cells)).filter_map(score).collect())
+}
+
+/// Writes a row of CSV for each cell, to find what the misses have in common.
+///
+/// # Errors
+/// Those of the writer.
+pub fn write_cells(cells: &[ScoredCell], to: impl std::io::Write) -> Result<()> {
+    let mut csv = csv::Writer::from_writer(to);
+    csv.write_record(
+        "world product figure kind basis labels truth released value low high".split(' '),
+    )?;
+    for cell in cells {
+        let ScoredCell { world, product, figure, kind, basis, labels, truth, .. } = cell;
+        let Stated { value, low, high } = cell.estimated;
+        let numbers = [*truth, cell.released.value, value, low, high].map(f64::round);
+        csv.serialize((world, product, figure, kind, basis, labels, numbers))?;
+    }
+    Ok(csv.flush()?)
 }
 
 /// The name under which [`by_product`] has all products together.
