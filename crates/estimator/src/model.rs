@@ -50,8 +50,9 @@ const UNSEEN_MAX: f64 = 0.7;
 /// No sum of corrections takes away more than this for each unseen trip over a seen one.
 const LEAST_CORRECTION: f64 = -0.15;
 
-/// Short trips are about so many times as large a part of those within a district as of all.
-const SHORT_TRIPS_WITHIN_DISTRICT: f64 = 3.0;
+/// Short trips may be so many times as large a part of errands as of all trips. Errands are the trips within a district,
+/// and those between the morning's commutes and the evening's.
+const SHORT_TRIPS_OF_ERRANDS: f64 = 3.0;
 
 /// An interval's nearer side is 1.8 standard deviations of the noise on average, since cells are reconciled.
 const DEVIATIONS_OF_INTERVAL: f64 = 1.8;
@@ -159,6 +160,7 @@ pub(crate) struct Chosen {
     pub kind_of_day: f64,
     pub growth_with_days: f64,
     pub sparse_date: f64,
+    pub share_of_residents: f64,
     pub clipping: f64,
     pub misplaced: f64,
     pub tilt: f64,
@@ -306,7 +308,7 @@ impl Model {
             )
             + when(
                 traits.kind == Kind::DailyVisitors && traits.is_dated,
-                self.chosen.sparse_date * (unseen / (1.0 - unseen) - 1.0).max(0.0),
+                self.chosen.sparse_date * odds_beyond_even(traits),
             )
     }
 
@@ -361,6 +363,10 @@ impl Model {
                 + (zone * traits.border_share).powi(2)
                 + (gain * traits.share_of_gain).powi(2)
                 + variance(traits.is_within_district, within_district)
+                + variance(
+                    traits.kind == Kind::AllSeen,
+                    self.chosen.share_of_residents / Z95 * odds_beyond_even(traits),
+                )
                 + variance(is_of_visitors, self.chosen.kind_of_place / Z95),
             // A band errs partly alike in all places, and partly in its own way in each.
             of_band / 2.0,
@@ -430,8 +436,10 @@ impl Model {
                 quantity.with_factor_error(Source::named("short trips"), self.chosen.kind_of_town);
         }
         // The fit has only errors that go both ways. In a compact town, short trips cross the borders of districts too.
-        if traits.kind == Kind::Trips && traits.is_of_pair {
-            let times = if traits.is_within_district { SHORT_TRIPS_WITHIN_DISTRICT } else { 1.0 };
+        let are_errands =
+            traits.is_within_district || traits.has_short_trips && traits.is_at_midday;
+        if are_errands || traits.kind == Kind::Trips && traits.is_of_pair {
+            let times = if are_errands { SHORT_TRIPS_OF_ERRANDS } else { 1.0 };
             let missed = (times * self.chosen.kind_of_town).exp_m1() * value;
             quantity = quantity.with_error(Source::named("short trips of pairs"), 0.0, missed);
         }
@@ -485,6 +493,12 @@ impl Model {
     }
 }
 
+/// By how much the odds of missing a trip exceed even ones, beyond which no world of the fit lies.
+fn odds_beyond_even(traits: &Traits) -> f64 {
+    let unseen = traits.unseen.min(UNSEEN_MAX);
+    (unseen / (1.0 - unseen) - 1.0).max(0.0)
+}
+
 /// The standard deviations of a figure's noise, below and above it, as shares of it. An upper side that is the longer
 /// one allows for clipping, which the fitted error has already.
 #[must_use]
@@ -495,22 +509,23 @@ pub fn noise_deviations(Ratio { value, lo, hi }: Ratio) -> [f64; 2] {
 
 /// Adds what a weight may be off, and that customers are a sample of the adults. Both last as long as the customers do.
 fn with_error_of_weights(quantity: Quantity, origin: &Origin<'_>, cell: &Cell) -> Quantity {
-    let Some(weight) = cell.weight.filter(|_| !origin.release.properties().is_base_of_weights)
-    else {
+    let Some(weight) = cell.weight else { return quantity };
+    let is_subject =
+        |key: Dimension| is_place(key) || is_site(key) && key != Dimension::Combination;
+    let quantity = quantity.with_factor_error(
+        origin.source(Source::named("weight"), cell, is_subject),
+        cell.weight_error,
+    );
+    // Residents are held to the census, so neither their noise nor their sample is left.
+    if origin.release.properties().is_base_of_weights {
         return quantity;
-    };
+    }
     let customers = cell.people.map_or(f64::INFINITY, |adults| adults.value / weight);
     let sampling = Z95 * ((1.0 - 1.0 / weight).max(0.0) / customers).sqrt();
     quantity
         .with_factor_error(
             origin.source(Source::noise().of(&origin.release.period), cell, is_place),
             cell.weight_noise,
-        )
-        .with_factor_error(
-            origin.source(Source::named("weight"), cell, |key| {
-                is_place(key) || is_site(key) && key != Dimension::Combination
-            }),
-            cell.weight_error,
         )
         .with_factor_error(
             origin.source(Source::named("sample"), cell, |key| key != Dimension::Day),

@@ -6,6 +6,7 @@ mod hidden;
 mod one_number;
 mod operator;
 mod requests;
+mod sparse;
 mod totals_and_rates;
 mod unknown_age;
 mod zones;

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use jiff::civil::Date;
-use publication::dimension::bands::STAYERS;
+use publication::dimension::bands::{DWELL, STAYERS};
 use publication::dimension::{DAY_TYPES, Dimension, dayparts};
 use publication::model::Role;
 use publication::product::Rows;
@@ -67,6 +67,7 @@ pub struct Traits {
     pub(super) is_banded: bool,
     /// Whether it counts people with a stay of under two hours, most of which no event shows.
     pub(super) is_of_brief_stays: bool,
+    pub(super) is_at_midday: bool,
     pub(super) is_in_evening: bool,
     /// Whether it counts trips that stay in one district, of which a half may be under 2 km.
     pub(super) is_within_district: bool,
@@ -110,6 +111,9 @@ const MORNING: u8 = 6;
 const BUSY_HOURS: Range<u8> = 8..20;
 const DAYTIME: Range<u8> = 10..20;
 
+/// The hours between the commutes.
+const MIDDAY: Range<u8> = 10..16;
+
 /// Figures of earlier versions of the method err in other ways, and keep their released ranges.
 const FIRST_FITTED_METHOD: u32 = 3;
 
@@ -119,7 +123,8 @@ const DAYS_TO_FIND_WORKPLACES: usize = 7;
 /// No smaller zone was fitted, and corrections grow no further.
 const ZONE_MASTS_MIN: f64 = 2.0;
 
-const BRIEF_STAYS: [&str; 3] = ["under 30 min", "30-60 min", "1-2 h"];
+/// Most stays of fewer minutes show in no event.
+const BRIEF_MINUTES: u32 = 120;
 
 const WORKING_DAYS: &str = "working days";
 
@@ -224,7 +229,8 @@ impl Traits {
                     }),
             share_of_gain: if kind == Kind::Present { cell.share_of_gain } else { 0.0 },
             is_of_brief_stays: !kind.is_weighted()
-                && labels.of(Dimension::Dwell).is_some_and(|band| BRIEF_STAYS.contains(&band)),
+                && labels.of(Dimension::Dwell).is_some_and(is_brief),
+            is_at_midday: hour.is_some_and(|hour| MIDDAY.contains(&hour)),
             is_in_evening: hour.is_some_and(|hour| hour >= BUSY_HOURS.end),
             is_within_district: kind == Kind::Trips
                 && is_in_district
@@ -269,6 +275,13 @@ impl Traits {
                 && counts_trips_of_all_lengths(release),
         })
     }
+}
+
+fn is_brief(band: &str) -> bool {
+    DWELL
+        .edges()
+        .iter()
+        .any(|(label, from_minutes)| *label == band && *from_minutes < BRIEF_MINUTES)
 }
 
 /// A question's condition may leave the short ones out.
