@@ -1,4 +1,4 @@
-"""Holds releases of a real file against its true audiences, and prints the tables of docs/audience-accuracy.md.
+"""Holds releases of a real file against its true audiences (docs/audience-accuracy.md).
 
     python real_audiences.py QUORATE FOLDER [DRAWS]     # FOLDER has msweb_visits.csv.gz and msweb_vroots.csv
 

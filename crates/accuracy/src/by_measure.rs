@@ -17,18 +17,6 @@ use crate::{Result, World, float};
 /// The scores of each measure, by its name.
 pub type MeasureScores = BTreeMap<String, MeasureScore>;
 
-/// What `bench/accuracy.json` holds.
-#[derive(Serialize, Deserialize)]
-#[non_exhaustive]
-pub struct Record {
-    /// The names of the worlds.
-    pub worlds: Vec<String>,
-    /// In those whose people live real travel diaries.
-    pub diaries: MeasureScores,
-    /// In those of the simulator.
-    pub simulator: MeasureScores,
-}
-
 /// How near the figures of one measure are to their truth.
 #[derive(Clone, Copy, Serialize, Deserialize)]
 #[non_exhaustive]
@@ -63,21 +51,7 @@ struct Evidence {
     shares_published: Vec<f64>,
 }
 
-/// The scores of some worlds.
-///
-/// # Errors
-/// A release that cannot be read.
-pub fn record(worlds: &[World], model: &Model) -> Result<Record> {
-    let (simulator, diaries): (Vec<&World>, Vec<&World>) =
-        worlds.iter().partition(|world| world.is_simulated());
-    Ok(Record {
-        worlds: worlds.iter().map(|world| world.name.clone()).collect(),
-        diaries: scores(&diaries, model)?,
-        simulator: scores(&simulator, model)?,
-    })
-}
-
-fn scores(worlds: &[&World], model: &Model) -> Result<MeasureScores> {
+pub(crate) fn scores(worlds: &[&World], model: &Model) -> Result<MeasureScores> {
     let mut scores = MeasureScores::new();
     for measure in measure::ALL {
         let mut evidence = Evidence::default();

@@ -1,13 +1,15 @@
 //! Holds the estimator against worlds whose truth is known, and fits its constants to them. Manual: docs/estimates.md.
 //!
 //! `world` reads releases and their true cells. `score` judges ranges, `statements` judges findings, and `fit` chooses the
-//! constants. `by_measure` scores each measure for the manual, whose `page` is generated. It is not shipped.
+//! constants. `by_measure` scores each measure, and the manual's `page` is generated from a `record`.
+//! It is not shipped.
 
 #![doc(hidden)]
 
 pub mod by_measure;
 pub mod fit;
 pub mod page;
+pub mod record;
 pub mod score;
 pub mod statements;
 mod world;

@@ -6,9 +6,10 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-use accuracy::score::{OF_PLACE, Score, ScoredCell, Scores, scored_cells, write_cells};
+use accuracy::record::Record;
+use accuracy::score::{Score, ScoredCell, Scores, scored_cells, write_cells};
 use accuracy::statements::{self, Tallies};
-use accuracy::{Result, World, by_measure, fit, page};
+use accuracy::{Result, World, fit, page};
 use clap::{Parser, ValueEnum};
 use estimator::{Basis, Model};
 
@@ -37,7 +38,7 @@ enum Task {
     Statements,
     /// Choose the constants.
     Fit,
-    /// Record the scores of each measure, and write docs/accuracy.md; without worlds, from the last record.
+    /// Record the scores of measures, ranges and findings, and write docs/accuracy.md; without worlds, from the last record.
     Page,
 }
 
@@ -74,7 +75,7 @@ fn write_page(worlds: &[World], model: &Model) -> Result<()> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
     let record = root.join("bench/accuracy.json");
     if !worlds.is_empty() {
-        let scores = by_measure::record(worlds, model)?;
+        let scores = Record::of(worlds, model)?;
         std::fs::write(&record, serde_json::to_string_pretty(&scores)? + "\n")?;
     }
     let record = serde_json::from_slice(&std::fs::read(record)?)?;
@@ -105,11 +106,7 @@ fn cells_of(worlds: &[World], model: &Model) -> Result<Vec<ScoredCell>> {
 
 fn score(worlds: &[World], model: &Model, by_figure: bool) -> Result<()> {
     let cells = cells_of(worlds, model)?;
-    let headline = || {
-        cells.iter().filter(|cell| {
-            cell.basis == Basis::Customers && OF_PLACE.contains(&cell.product.as_str())
-        })
-    };
+    let headline = || cells.iter().filter(|cell| cell.is_of_headline());
     println!("{:<52}{:>7}   released: score, hold, width, found/true   estimated", "", "cells");
     board(headline(), |_| "customers, products of place".to_owned());
     board(headline(), |cell| format!("  {}", cell.world));
@@ -156,10 +153,10 @@ fn score_statements(worlds: &[World], model: &Model) -> Result<()> {
     for world in worlds {
         statements::score(world, model, &mut tallies)?;
     }
-    println!("{:<36}{:>8}{:>8}", "", "stated", "right");
+    println!("{:<64}{:>8}{:>8}", "", "stated", "right");
     for (kind, tally) in tallies {
         println!(
-            "{kind:<36}{:>8}{:>8}{:>6} %",
+            "{kind:<64}{:>8}{:>8}{:>6} %",
             tally.stated,
             tally.right,
             100 * tally.right / tally.stated

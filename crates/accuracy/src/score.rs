@@ -22,7 +22,7 @@ pub(crate) const FLOOR: f64 = 50.0;
 pub(crate) const PRICE_OF_MISS: f64 = 40.0;
 
 /// The products of place whose truth follows from travel diaries; the headline score is theirs.
-pub const OF_PLACE: [&str; 8] = [
+const OF_PLACE: [&str; 8] = [
     "footfall",
     "visitors",
     "trips",
@@ -78,6 +78,14 @@ pub struct ScoredCell {
     weight: f64,
     released: Stated,
     estimated: Stated,
+}
+
+impl ScoredCell {
+    /// Whether it counts customers in a product of place, as those of the headline score do.
+    #[must_use]
+    pub fn is_of_headline(&self) -> bool {
+        self.basis == Basis::Customers && OF_PLACE.contains(&self.product.as_str())
+    }
 }
 
 #[derive(Clone, Copy, Debug)]

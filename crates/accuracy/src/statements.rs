@@ -17,6 +17,7 @@ use estimator::{
 use jiff::ToSpan;
 use jiff::civil::Date;
 use publication::dimension::{DAY_TYPES, Dimension};
+use serde::{Deserialize, Serialize};
 
 use self::risen::Risen;
 use crate::{Result, World, float, world};
@@ -24,11 +25,14 @@ use crate::{Result, World, float, world};
 /// The rise that should be called.
 const RISE: f64 = 1.2;
 
+/// The start of the kinds that count true rises, and of these the ones that were called.
+pub(crate) const TRUE_RISE: &str = "a rise of a fifth ";
+
 /// Each place is compared with so many of those that follow it.
 const RIVALS: usize = 8;
 
 /// How many statements of a kind were made, and how many were right.
-#[derive(Clone, Copy, Debug, Default)]
+#[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Tally {
     /// All.
@@ -38,7 +42,7 @@ pub struct Tally {
 }
 
 /// The tallies by the kind of statement.
-pub type Tallies = BTreeMap<&'static str, Tally>;
+pub type Tallies = BTreeMap<String, Tally>;
 
 struct Judge<'world> {
     world: &'world World,
@@ -85,7 +89,7 @@ fn change_of(estimate: &Estimate) -> Option<&Change> {
 
 impl Judge<'_> {
     fn note(&mut self, kind: &'static str, is_right: bool) {
-        let tally = self.tallies.entry(kind).or_default();
+        let tally = self.tallies.entry(kind.to_owned()).or_default();
         tally.stated += 1;
         tally.right += usize::from(is_right);
     }
@@ -113,6 +117,14 @@ impl Judge<'_> {
         self.world.truth(&world::Figure::of(answer), labels.iter().copied())
     }
 
+    /// The true visits to a place on some days, from the table of an answer by place and date.
+    fn true_visits(&self, dated: &Answer<'_>, place: &str, days: &[Date]) -> f64 {
+        let truth_of = |day: &Date| {
+            self.truth(dated, &[(dated.by[0], place), (Dimension::Day, &day.to_string())])
+        };
+        days.iter().filter_map(truth_of).sum()
+    }
+
     /// The estimates of an answer by their first label.
     fn by_subject<'answer>(answer: &'answer Answer<'_>) -> BTreeMap<&'answer str, Vec<Estimate>> {
         let mut groups = BTreeMap::<&str, Vec<Estimate>>::new();
@@ -129,13 +141,8 @@ impl Judge<'_> {
             return Ok(());
         };
         let days = measured_days(dated.releases[0]);
-        let true_sum = |judge: &Self, place: &str, days: &[Date]| -> f64 {
-            days.iter()
-                .filter_map(|day| {
-                    judge.truth(&dated, &[(level, place), (Dimension::Day, &day.to_string())])
-                })
-                .sum()
-        };
+        let true_sum =
+            |judge: &Self, place: &str, days: &[Date]| judge.true_visits(&dated, place, days);
         for (week, place) in days
             .rchunks_exact(7)
             .flat_map(|week| Self::by_subject(&dated).into_keys().map(move |place| (week, place)))
@@ -152,7 +159,7 @@ impl Judge<'_> {
             if let Some(busiest) = finding::busiest_day(&self.estimator, &request)? {
                 let stated = true_sum(self, place, &[busiest.labels[0].parse()?]);
                 self.note(
-                    "busiest day",
+                    "the busiest day",
                     week.iter().all(|day| true_sum(self, place, &[*day]) <= stated),
                 );
             }
@@ -171,7 +178,10 @@ impl Judge<'_> {
                 let true_ratio =
                     true_sum(self, place, &pair[1..]) / true_sum(self, place, &pair[..1]);
                 self.note_change(
-                    ["change between dates, called", "change between dates, not called"],
+                    [
+                        "a change between dates, called clear",
+                        "a change between dates, not called clear",
+                    ],
                     change,
                     true_ratio,
                 );
@@ -192,7 +202,7 @@ impl Judge<'_> {
                     .and_then(|day| Some((day, change_of(&estimates[day])?)))
                 {
                     let true_ratio = true_ratio(self, &[estimates[position].labels[1].parse()?]);
-                    self.note_change(["standout day"; 2], change, true_ratio);
+                    self.note_change(["the day that stands out in a week"; 2], change, true_ratio);
                 }
                 let of_week = self.estimator.estimate(&request.clone().only(level, [place]))?;
                 if let Some(change) =
@@ -200,7 +210,10 @@ impl Judge<'_> {
                 {
                     let true_ratio = true_ratio(self, week);
                     self.note_change(
-                        ["change between weeks, called", "change between weeks, not called"],
+                        [
+                            "a change between weeks, called clear",
+                            "a change between weeks, not called clear",
+                        ],
                         change,
                         true_ratio,
                     );
@@ -216,7 +229,7 @@ impl Judge<'_> {
                     .abs()
                     < 0.03;
                 if let Some(change) = change_of(estimate).filter(|_| is_steady) {
-                    self.note("a rise of a fifth is called", change.percent.low > 0.0);
+                    self.note("a rise of a fifth between two weeks", change.percent.low > 0.0);
                 }
             }
         }
@@ -246,7 +259,7 @@ impl Judge<'_> {
         for (position, (estimate, truth)) in all.estimates.iter().zip(&truths).enumerate() {
             let true_rank = 1 + truths.iter().filter(|other| *other > truth).count();
             if let Some(rank) = finding::rank(&all.estimates, position) {
-                self.note("rank", (rank.best..=rank.worst).contains(&true_rank));
+                self.note("a rank", (rank.best..=rank.worst).contains(&true_rank));
             }
             for (rival, true_rival) in
                 all.estimates.iter().zip(&truths).skip(position + 1).take(RIVALS)
@@ -261,9 +274,15 @@ impl Judge<'_> {
                 {
                     self.note_change(
                         if key == Dimension::Site {
-                            ["two sites, called", "two sites, not called"]
+                            [
+                                "one site against another, called clear",
+                                "one site against another, not called clear",
+                            ]
                         } else {
-                            ["two places, called", "two places, not called"]
+                            [
+                                "one place against another, called clear",
+                                "one place against another, not called clear",
+                            ]
                         },
                         change,
                         truth / true_rival,
@@ -299,7 +318,7 @@ impl Judge<'_> {
             };
             let largest = truths.iter().copied().fold(0.0, f64::max);
             self.note(
-                "busiest hours",
+                "the busiest hours",
                 peak.contenders.iter().any(|contender| truths[*contender] >= largest),
             );
         }
@@ -330,12 +349,12 @@ impl Judge<'_> {
                 .zip(&truths)
                 .filter_map(|(share, truth)| Some((share.figure()?, truth)))
             {
-                self.note("share", holds(figure, 100.0 * truth / whole));
+                self.note("a share", holds(figure, 100.0 * truth / whole));
             }
             if let Some(median) = finding::median(&shares).filter(|_| key == Dimension::Dwell) {
                 let below = |bands: usize| truths[..bands].iter().sum::<f64>() / whole;
                 self.note(
-                    "median stay",
+                    "the median stay",
                     below(median.least) < 0.5 && below(median.most + 1) >= 0.5,
                 );
             }
@@ -369,7 +388,7 @@ impl Judge<'_> {
                 .sum();
             let core: f64 = catchment.core().iter().map(true_of_home).sum();
             if let Some(figure) = catchment.core_share().figure() {
-                self.note("catchment", holds(figure, 100.0 * core / whole));
+                self.note("the share of a catchment's core", holds(figure, 100.0 * core / whole));
             }
         }
         Ok(())

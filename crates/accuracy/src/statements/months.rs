@@ -46,7 +46,10 @@ impl Judge<'_> {
                 });
                 let Some(true_ratio) = by_weekday.or_else(plain) else { continue };
                 self.note_change(
-                    ["change between months, called", "change between months, not called"],
+                    [
+                        "a change between months, called clear",
+                        "a change between months, not called clear",
+                    ],
                     change,
                     true_ratio,
                 );
@@ -55,9 +58,9 @@ impl Judge<'_> {
                         estimate.interval().is_some_and(|noise| noise.low > 0.95 * noise.value);
                     self.note(
                         if is_sharp {
-                            "month's rise called, noise under 5 %"
+                            "a rise of a fifth between months, with noise under 5 %"
                         } else {
-                            "month's rise called, more noise"
+                            "a rise of a fifth between months, with more noise"
                         },
                         change.percent.low > 0.0,
                     );

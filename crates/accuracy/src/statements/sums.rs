@@ -29,7 +29,7 @@ impl Judge<'_> {
                         self.world.true_sum(&Figure::of(&answer), key.zip(estimate.labels.first()));
                     if let Some((figure, truth)) = estimate.figure().zip(truth) {
                         self.note(
-                            if figure.high.is_some() { "sum" } else { "sum, as a lower bound" },
+                            if figure.high.is_some() { "a sum" } else { "a sum, as a lower bound" },
                             holds(figure, truth),
                         );
                     }
