@@ -24,6 +24,13 @@ const CURRENT_METHOD: u32 = 4;
 /// The share by which a small place may be off because its masts serve its neighbours too.
 const MISPLACED: f64 = 0.25;
 
+/// With fewer days, many people's habits do not show.
+const DAYS_TO_SHOW_HABITS: usize = 14;
+
+/// A workplace must be seen on two days. In less than a week, a third or all of them may be found, depending on its
+/// working days and on how often phones are used. So workers and commuters are then lower bounds.
+const DAYS_TO_FIND_WORKPLACES: usize = 7;
+
 /// The label that a cell has in a dimension, if it has one.
 pub type Bin<'cell> = &'cell dyn Fn(Dimension) -> Option<&'cell str>;
 
@@ -56,10 +63,10 @@ pub struct Allowance {
     unseen: f64,
     web: WebError,
     scope: Scope,
-    /// The fewer days are loaded, the more people never show where they go.
-    is_of_few_days: bool,
-    /// A workplace must be seen on two days, so in less than a week far more are missed than commuters' factors allow for.
-    lacks_a_week: bool,
+    /// The fewer there are, the more people never show where they go.
+    days_loaded: usize,
+    /// Whether a routine's rows are of workers even in a cell that names no workplace.
+    selects_workers: bool,
     /// For each date of a series, by its position in the month, the most people who were not yet seen for each one who was.
     not_yet_seen: [f32; 31],
     /// The keys that are census areas or hexagons. Postcode districts and authorities follow towns, but these are smaller or
@@ -104,8 +111,8 @@ impl Allowance {
             unseen,
             web: WebError::default(),
             scope: Scope::Unknown,
-            is_of_few_days: false,
-            lacks_a_week: false,
+            days_loaded: usize::MAX,
+            selects_workers: false,
             not_yet_seen: [0.0; 31],
             small_places: &[],
             method: CURRENT_METHOD,
@@ -178,18 +185,22 @@ impl Allowance {
     fn shares(self, measure: Option<Measure>, bin: Bin<'_>) -> (Share, Option<Share>) {
         use Dimension as D;
         let segment = bin(D::Segment).or_else(|| bin(D::ZoneSegment));
+        let has_any = |dimensions: &[D]| dimensions.iter().any(|own| bin(*own).is_some());
+        let is_current = self.method >= CURRENT_METHOD;
+        let counts_workers = self.view == View::Routine
+            && (has_any(&[D::Workplace, D::WorkplaceLad])
+                || self.selects_workers && measure.is_some());
         let is_lower_bound =
             ALL.into_iter().any(|own| bin(own).is_some_and(|it| is_mostly_missed(own, it)))
                 || self.view == View::Migration
+                || (counts_workers && is_current && self.days_loaded < DAYS_TO_FIND_WORKPLACES)
                 || measure == Some(Measure::Observed)
                 || (measure == Some(Measure::Minutes) && self.web.lacks_durations);
-        let has_any = |dimensions: &[D]| dimensions.iter().any(|own| bin(*own).is_some());
         let are_at_home = [(D::PresentLad, D::Lad), (D::PresentIn, D::District)]
             .into_iter()
             .any(|(place, home)| bin(place).is_some() && bin(place) == bin(home));
         let is_timed = has_any(&[D::Daypart, D::Hour]);
         let is_base = !has_any(&[D::PresentIn, D::PresentLad]);
-        let is_current = self.method >= CURRENT_METHOD;
         let hour = bin(D::Hour)
             .map_or_else(|| dayparts::middle(bin(D::Daypart)?), |hour| hour.parse().ok());
         let (below, above) = match (self.view, measure) {
@@ -203,11 +214,7 @@ impl Allowance {
                 DIFFERENT_VISITORS
             }
             (_, None) if has_any(&[D::TripsADay, D::DaysAway]) => {
-                if self.is_of_few_days {
-                    HABITS_OF_FEW_DAYS
-                } else {
-                    HABITS
-                }
+                if self.days_loaded < DAYS_TO_SHOW_HABITS { HABITS_OF_FEW_DAYS } else { HABITS }
             }
             (View::Trip, Some(_)) if is_timed && has_any(&[D::Purpose, D::Origin]) => TIMED_TRIPS,
             (View::Trip, Some(_)) if is_current && is_timed => TRIPS_OF_A_DAYPART,
@@ -227,10 +234,10 @@ impl Allowance {
             {
                 PRESENT
             }
-            (View::Routine, Some(_)) if is_current && self.lacks_a_week => VISITORS,
             (View::Routine, Some(_)) => HEADCOUNTS,
             (View::Routine, None)
-                if self.is_of_few_days && has_any(&[D::Workplace, D::WorkplaceLad]) =>
+                if self.days_loaded < DAYS_TO_SHOW_HABITS
+                    && has_any(&[D::Workplace, D::WorkplaceLad]) =>
             {
                 VISITORS
             }
@@ -323,6 +330,25 @@ mod tests {
         ] {
             assert!(matches!(range(view, 0.2, cell), [Some(1..950), None]), "{cell:?}");
         }
+    }
+
+    #[test]
+    fn commuters_of_less_than_a_week_are_a_lower_bound() {
+        let figure = Estimate { value: 1_000, lo: 990, hi: 1_010, near_threshold: false };
+        let usual = Allowance::of(&Inference::of(View::Routine, None).unwrap());
+        let of_four_days = Allowance { days_loaded: 4, ..usual };
+        let upper_end = |allowance: Allowance, measure, key| {
+            allowance.range(figure, measure, &|wanted| (wanted == key).then_some("E1"))[1]
+        };
+        for measure in [None, Some(Measure::Rows)] {
+            assert_eq!(upper_end(of_four_days, measure, Dimension::WorkplaceLad), None);
+            assert!(upper_end(usual, measure, Dimension::WorkplaceLad).is_some());
+            let stored = Allowance { method: 3, ..of_four_days };
+            assert!(upper_end(stored, measure, Dimension::WorkplaceLad).is_some());
+        }
+        let by_home = |allowance| upper_end(allowance, Some(Measure::Rows), Dimension::Lad);
+        assert!(by_home(of_four_days).is_some(), "homes need no week");
+        assert_eq!(by_home(Allowance { selects_workers: true, ..of_four_days }), None);
     }
 
     #[test]

@@ -1,7 +1,7 @@
 //! What a manifest says about the error of its stays: their method, days, places and people.
 
 use super::{Allowance, Scope};
-use crate::dimension::Dimension;
+use crate::dimension::{Dimension, Role};
 use crate::first_days;
 use crate::manifest::Manifest;
 use crate::period::Period;
@@ -26,10 +26,13 @@ impl Allowance {
         } else {
             &[Dimension::PresentIn]
         };
-        let is_of_few_days = manifest.days().is_some_and(|days| days.loaded < 14);
-        let lacks_a_week = manifest.days().is_some_and(|days| days.loaded < 7);
+        let days_loaded = manifest.days().map_or(usual.days_loaded, |days| days.loaded);
+        // A product has rows of routines only for commuters.
+        let selects_workers = manifest.question.as_ref().is_none_or(|question| {
+            question.filters.iter().any(|filter| filter.dimension.role() == Some(Role::Workplace))
+        });
         let not_yet_seen = not_yet_seen(manifest);
-        Some(Self { scope, is_of_few_days, lacks_a_week, not_yet_seen, small_places, ..usual })
+        Some(Self { scope, days_loaded, selects_workers, not_yet_seen, small_places, ..usual })
     }
 }
 
