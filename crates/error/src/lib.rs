@@ -265,8 +265,17 @@ impl std::error::Error for Error {
 }
 
 /// Turns a failure of the file system into an error that names the path and the act.
+///
+/// People edit the TOML files, so one that cannot be read as text is their input, and no fault. Its encoding is not
+/// guessed: the format demands UTF-8, and a wrong guess would change names unnoticed.
 #[must_use]
 pub fn io_error(act: &str, path: &std::path::Path, cause: &std::io::Error) -> Error {
+    let is_toml = path.extension().is_some_and(|extension| extension == "toml");
+    if is_toml && cause.kind() == std::io::ErrorKind::InvalidData {
+        return Error::input(Code::I10, "the file is not in UTF-8, as TOML must be")
+            .at(path.display())
+            .remedy("save it again with the encoding UTF-8");
+    }
     let error = Error::fault(Code::F01, format!("cannot {act}: {cause}")).at(path.display());
     // An `io::Error` cannot be cloned; the copy has its kind and the system's number.
     let copy = cause.raw_os_error().map(std::io::Error::from_raw_os_error);
@@ -295,6 +304,15 @@ mod tests {
         let json = plain.with_reason(Reason::NotLoaded).to_json();
         assert_eq!(json["error"]["reason"], "not_loaded");
         assert_eq!(Error::from_json(&json.to_string()).unwrap().reason(), Some(Reason::NotLoaded));
+    }
+
+    #[test]
+    fn a_toml_file_in_another_encoding_is_bad_input() {
+        let cause = io::read_to_string(&b"# caf\xe9"[..]).unwrap_err();
+        let error = io_error("read", "mapping/events.toml".as_ref(), &cause);
+        assert_eq!(error.kind(), Kind::Input);
+        assert!(error.to_string().contains("save it again with the encoding UTF-8"), "{error}");
+        assert_eq!(io_error("read", "manifest.json".as_ref(), &cause).kind(), Kind::Fault);
     }
 
     #[test]

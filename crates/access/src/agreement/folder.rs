@@ -158,6 +158,13 @@ impl Agreements {
                     .allowed("what an agreement permits")
                     .remedy(format!("ask the operator for one: agreements/{partner}.toml")));
             }
+            Err(cause) if cause.kind() == io::ErrorKind::InvalidData => {
+                let refusal =
+                    AccessError::input(Code::I10, "the file is not in UTF-8, as TOML must be");
+                return Err(refusal
+                    .at(path.display())
+                    .remedy("save it again with the encoding UTF-8"));
+            }
             text => text.map_err(|cause| AccessError::disk("read an agreement", &path, &cause))?,
         };
         Ok((path, text))
