@@ -62,6 +62,8 @@ impl Target {
             // With a wrapper of its own, Cargo keeps our crates apart from the check's, and shares all others.
             let mut build = check::linting(root);
             build.env("RUSTC_WORKSPACE_WRAPPER", root.join("xtask/fuzzer/instrument"));
+            // libFuzzer sees every comparison, and unoptimised it takes over half of the time.
+            build.env("CXXFLAGS", "-O2");
             build.args(["build", "--workspace", "--example=fuzzer"]);
             succeeds(build.arg("--features=quorate-fuzzer/libfuzzer"))?;
             return Ok(folder.join("debug/examples/fuzzer"));

@@ -15,7 +15,8 @@ const ENDINGS: [&str; 9] = ["", "id", "no", "nr", "num", "number", "key", "uuid"
 
 /// What a column of this name identifies.
 pub fn heading_of(name: &str) -> Heading {
-    let is_of_account = words::names("account_id").any(|it| it == plain(name));
+    let plain_name = plain(name);
+    let is_of_account = words::names("account_id").any(|known| known == plain_name);
     if is_one_of(OF_RECORDS, name) {
         Heading::Records
     } else if is_of_one_person(name) || is_of_account || words::is_of_network(name) {

@@ -316,8 +316,15 @@ const BARE: [(&str, char); 26] = [
 /// A name or word as it is compared: lower case, letters and digits alone, without accents.
 #[must_use]
 pub fn plain(text: &str) -> String {
-    let bare = |it: char| BARE.iter().find(|bare| bare.0.contains(it)).map_or(it, |it| it.1);
-    text.to_lowercase().chars().map(bare).filter(|it| it.is_alphanumeric()).collect()
+    let bare = |letter: char| {
+        if letter.is_ascii() {
+            return letter;
+        }
+        BARE.iter()
+            .find(|(accented, _)| accented.contains(letter))
+            .map_or(letter, |(_, bare)| *bare)
+    };
+    text.to_lowercase().chars().map(bare).filter(|letter| letter.is_alphanumeric()).collect()
 }
 
 /// The same text as it is written where a keyboard has none of these letters.
