@@ -12,7 +12,7 @@ import numpy as np
 import pandas as pd
 from scipy.spatial import cKDTree
 
-sys.path += [str(Path(__file__).parents[1] / folder) for folder in ("diaries", "leeds")] + [str(Path(__file__).parents[1])]
+sys.path += [str(Path(__file__).parents[1] / folder) for folder in ("diaries", "leeds", ".")]
 diaries: Any = importlib.import_module("diaries")
 replay: Any = importlib.import_module("score_replay")
 leeds: Any = importlib.import_module("world")
