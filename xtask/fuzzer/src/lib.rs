@@ -7,8 +7,8 @@ mod operator;
 #[expect(dead_code, reason = "other targets read texts")]
 mod parts;
 
-use std::fs;
 use std::path::{Path, PathBuf};
+use std::{fs, io};
 
 use engine::run::{Partner, Program, Run};
 use error::Kind;
@@ -143,9 +143,16 @@ impl Target {
 
 fn judge<T>(result: error::Result<T>) -> Outcome {
     match result {
-        Err(error) if error.kind() == Kind::Fault || error.to_string().len() > ERROR_BYTES_MAX => {
+        Err(error) if is_own_fault(&error) || error.to_string().len() > ERROR_BYTES_MAX => {
             Err(error.to_string().into())
         }
         _ => Ok(()),
     }
+}
+
+/// An input may name a file that is not there. The file system's error then has that path and a remedy.
+fn is_own_fault(error: &error::Error) -> bool {
+    let cause =
+        std::error::Error::source(error).and_then(|cause| cause.downcast_ref::<io::Error>());
+    error.kind() == Kind::Fault && cause.is_none_or(|cause| cause.kind() != io::ErrorKind::NotFound)
 }
