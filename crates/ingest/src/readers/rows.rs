@@ -429,7 +429,9 @@ pub fn sample(file: &SourceFile, rows: usize) -> Result<Vec<(String, StringArray
     let all = (0..names.len()).collect();
     let (mut batches, _) = guarded(&file.path, || format::batches(file, stored, all, rows))?;
     let wrong = |cause: ArrowError| damaged(&file.path, &cause.to_string());
-    let first = batches.find(|it| it.as_ref().is_ok_and(|it| it.passed.is_none()) || it.is_err());
+    let is_read =
+        |batch: &Result<Batch, _>| !batch.as_ref().is_ok_and(|batch| batch.passed.is_some());
+    let first = guarded(&file.path, || Ok(batches.find(is_read)))?;
     let Some(batch) = first.transpose().map_err(wrong)? else { return Ok(Vec::new()) };
     let column = |(name, values): (String, &ArrayRef)| {
         // Lists and maps hold nothing that is read.
