@@ -131,7 +131,10 @@ fn changed_seeds_of_the_fuzzers_are_read_or_refused() {
         let bytes = fs::read(&path).unwrap();
         // A proposal takes longer than a shape.
         let is_table = root.join(places[2]).join(path.file_name().unwrap()).exists();
-        for seed in seeds(0..testkit::cases(if is_table { 2 } else { 15 }, 200)) {
+        // With seed 77, a column of this file starts before the file does, and the library panics.
+        let known_damage = path.ends_with("binary.parquet").then_some(77);
+        let generated = seeds(0..testkit::cases(if is_table { 2 } else { 15 }, 200));
+        for seed in generated.chain(known_damage) {
             fs::write(&path, changed(&bytes, &mut fastrand::Rng::with_seed(seed))).unwrap();
             let verdict = catch_unwind(AssertUnwindSafe(&read));
             let text = verdict.map(|it| it?.err().map(|it| it.to_string())).ok();
