@@ -129,6 +129,9 @@ pub fn restore(
         )?;
         let restoration = match go_on(&instance, reason, spent == Spent::All, clock) {
             Err(cause) if cause.code() == Code::L18 => None,
+            Err(cause) if cause.code() == Code::L19 => {
+                return Err(unknown_charges("the anchor is not newer than the backup", &keys));
+            }
             resumed => Some(resumed?),
         };
         Ok((restoration, lost(&instance)?))
@@ -202,26 +205,38 @@ fn check_abandoned(index: &Index, keys: &Path) -> Result<()> {
         .remedy("stop its services and move it away; to test a backup, use --check"))
 }
 
-/// Refuses an anchor that is provably not the newest.
+/// Refuses an anchor that is provably not the newest, before anything is unpacked. The ledger has the exact rule.
 fn check_anchor(index: &Index, keys: &Path) -> Result<()> {
     #[derive(Deserialize)]
-    struct Head {
+    struct Anchor {
         size: u64,
+        sums: Option<Sums>,
     }
-    let (path, entries) = (keys.join("anchor"), index.entries);
-    let what = match serde_json::from_slice(&fs::read(&path).unwrap_or_default()) {
-        Ok(Head { size }) if size >= entries => return Ok(()),
-        Ok(Head { size }) => {
+    #[derive(Deserialize)]
+    struct Sums {
+        /// Unlike the size, it also counts the entries that an earlier restore gave up.
+        next: u64,
+    }
+    let entries = index.entries;
+    let what = match serde_json::from_slice(&fs::read(keys.join("anchor")).unwrap_or_default()) {
+        Ok(Anchor { size, sums }) => {
+            if sums.map_or(size, |sums| sums.next) >= entries {
+                return Ok(());
+            }
             format!("the anchor has seen {size} entries, and the backup has {entries}")
         }
         Err(_) => "the key folder has no anchor that can be read".to_owned(),
     };
-    Err(Error::check(Code::B04, format!("{what}: the charges after the backup are unknown"))
-        .at(path.display())
+    Err(unknown_charges(&what, keys))
+}
+
+fn unknown_charges(cause: &str, keys: &Path) -> Error {
+    Error::check(Code::B04, format!("{cause}: the charges after the backup are unknown"))
+        .at(keys.join("anchor").display())
         .remedy(
             "copy the file `anchor` from the key folder of the stopped instance; if it is lost, use --count-all, and \
              the budget of every month up to now counts as spent",
-        ))
+        )
 }
 
 /// The clock decides which months count as spent, and that of a new machine may not be set yet.

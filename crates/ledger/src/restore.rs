@@ -74,16 +74,20 @@ impl Ledger {
 
 /// Whether the anchor is newer than the copy and knows what was paid since.
 ///
-/// A ledger that is as long as the anchor has seen, or longer, shows that the anchor is not the newest; but for a
-/// restoration under this very anchor, which was cut short before the anchor moved.
+/// The number of the next charge tells which is newer: every entry raises it, and no restoration lowers it. Length
+/// does not: after a copy of 1 entry was restored by mistake, the anchor has seen 2, and still bounds the copy of 17.
+/// A copy that has come as far as the anchor shows that the anchor is not the newest; but for a restoration under this
+/// very anchor, which was cut short before the anchor moved.
 fn bounds(seen: &Anchor, copy: &Verified) -> bool {
     let root = tlog_tiles::Hash(seen.head.root).to_string();
     let is_begun = match copy.entries.last().map(|it| &it.record) {
         Some(Record::Restoration(it)) => it.root == Some(root),
         _ => false,
     };
-    seen.sums.as_ref().is_some_and(Sums::is_readable)
-        && (is_begun || copy.tree.size() < seen.head.size)
+    let next_of_copy = copy.books.sums(copy.tree.size()).next;
+    seen.sums
+        .as_ref()
+        .is_some_and(|sums| sums.is_readable() && (is_begun || next_of_copy < sums.next))
 }
 
 /// What the anchor has beyond the copy; `closed` is the last month of which nobody knows what was paid.

@@ -76,6 +76,28 @@ fn what_was_paid_after_the_copy_was_made_stays_paid_and_the_reason_is_recorded()
     assert!(found.contains("an older copy was restored: the disk broke"), "{found}");
 }
 
+#[test]
+fn a_longer_copy_is_restored_after_a_shorter_one_and_only_under_the_newest_anchor() {
+    let (place, longer) = (filled(), TempDir::new().unwrap());
+    copy(&place.dir, longer.path());
+    let anchor_of_longer = fs::read(&place.anchor).unwrap();
+    fs::remove_dir_all(&place.dir).unwrap();
+    let charge_between = charge(&mut go_on(&place, WHY).unwrap(), 7, "0.01").unwrap();
+    let shorter = TempDir::new().unwrap();
+    copy(&place.dir, shorter.path());
+
+    copy(longer.path(), &place.dir);
+    let mut ledger = go_on(&place, WHY).unwrap();
+    assert_eq!(ledger.history().spent("2026-10"), budget("0.04", "4e-12"));
+    assert!(charge(&mut ledger, 8, "0.01").unwrap() > charge_between);
+    drop(ledger);
+
+    // This anchor has seen more entries than the copy, and yet is older.
+    copy(shorter.path(), &place.dir);
+    fs::write(&place.anchor, anchor_of_longer).unwrap();
+    assert!(matches!(go_on(&place, WHY), Err(LedgerError::Unbounded(_))));
+}
+
 /// A way to lose what is known of charges, and what it does.
 type Lost = (&'static str, fn(&Place));
 

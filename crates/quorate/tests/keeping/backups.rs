@@ -110,8 +110,9 @@ fn a_backup_under_load_gives_the_same_answers_on_another_machine_and_no_budget_b
     world.keys_ok(&["restore", "keys.age", "saved"]);
     copy(&world.path("saved"), &world.path("keys"));
     assert!(world.refused(&restore("last", NEWEST), 5, "B04").contains("--count-all"));
-    for backup in ["busy-1", "busy-2", "last"] {
-        fs::write(world.path("keys/anchor"), &anchor).unwrap();
+    fs::write(world.path("keys/anchor"), &anchor).unwrap();
+    // Each restore moves the anchor to a history that is shorter than the next backup's.
+    for backup in ["first", "busy-1", "busy-2", "last"] {
         let restored = world.data(&restore(backup, NEWEST));
         assert_eq!(restored["missing"], json!([]), "{backup}");
         world.data(&["doctor"]);
