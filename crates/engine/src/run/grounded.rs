@@ -66,6 +66,8 @@ pub fn check(
                 .remedy("release it for a later month; nothing was charged"));
         }
         if loaded == 0 {
+            // A snapshot lacks doubtful days too, and loading them again would not help.
+            check_decided(&Vault::open(instance)?, plan.view, period)?;
             return Err(missing(format!("{product} needs `{class}`, and no day of {period} is loaded for it"))
                 .allowed("at least one loaded day")
                 .remedy(format!("load files of the class `{class}`: `quorate vault show` lists the days; nothing was charged")));

@@ -76,9 +76,6 @@ impl Life {
         match step {
             Step::Load { month } => {
                 town.load(month);
-                if month == 1 && model.sites.len() > 1 {
-                    town.accept_doubted_day();
-                }
                 model.folder.months.insert(month);
             }
             Step::Object { band } | Step::Erase { band } => {

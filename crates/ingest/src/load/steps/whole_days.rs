@@ -34,6 +34,8 @@ struct Month {
     counted: f64,
     /// For web records, the home district of each person.
     homes: Vec<Option<u16>>,
+    /// For web records, the sites that have become sensitive. Later days lack their visits, which is no fault of the feed.
+    withheld_sites: RoaringBitmap,
 }
 
 /// The sealed days of the loaded month and of the one before.
@@ -132,7 +134,7 @@ impl Load<'_> {
     fn feed(&self, class: Class, intake: &Intake) -> Result<SealedFeed<'_>> {
         let mut months = BTreeMap::from([(
             self.period,
-            self.month(class, &self.record, self.people.excluded.all(), &|stored| {
+            self.month(class, self.period, &self.record, self.people.excluded.all(), &|stored| {
                 self.staged_or_stored(stored)
             })?,
         )]);
@@ -145,9 +147,13 @@ impl Load<'_> {
                 .as_ref()
                 .map(|stored| self.vault.table(stored)?.persons())
                 .transpose()?;
-            self.month(class, &record, excluded.into_iter().flatten().collect(), &|stored| {
-                self.vault.table(stored)
-            })
+            self.month(
+                class,
+                before,
+                &record,
+                excluded.into_iter().flatten().collect(),
+                &|stored| self.vault.table(stored),
+            )
         };
         months.extend(read_before().ok().map(|month| (before, month)));
         Ok(SealedFeed {
@@ -164,6 +170,7 @@ impl Load<'_> {
     fn month(
         &self,
         class: Class,
+        period: Period,
         record: &PeriodRecord,
         excluded: RoaringBitmap,
         open: &dyn Fn(&Stored) -> Result<Table>,
@@ -187,12 +194,18 @@ impl Load<'_> {
                 Ok(())
             })?;
         }
+        let mut withheld_sites = RoaringBitmap::new();
+        if class == Class::Web {
+            let sites = self.vault.with_markings(period, self.vault.sites_of(period)?);
+            withheld_sites.extend(sites.withheld_numbers());
+        }
         let left_out = u32::try_from(excluded.range_cardinality(..SAMPLE)).unwrap_or_default();
         Ok(Month {
             days,
             excluded,
             counted: record.customers().min(SAMPLE).saturating_sub(left_out).max(1).into(),
             homes,
+            withheld_sites,
         })
     }
 
@@ -254,8 +267,13 @@ impl Feed for SealedFeed<'_> {
             let districts = (self.class == Class::Events)
                 .then(|| column::<UInt16Array>(batch, 1, table))
                 .transpose()?;
+            let sites = (!month.withheld_sites.is_empty())
+                .then(|| column::<UInt32Array>(batch, 1, table))
+                .transpose()?;
             for (row, (&person, &hour)) in persons.iter().zip(hours.values()).enumerate() {
-                if hour != NO_HOUR && !month.excluded.contains(person) {
+                let is_withheld =
+                    sites.is_some_and(|sites| month.withheld_sites.contains(sites.value(row)));
+                if hour != NO_HOUR && !is_withheld && !month.excluded.contains(person) {
                     let district = districts
                         .map(|districts| districts.value(row))
                         .or_else(|| *month.homes.get(index(person))?);

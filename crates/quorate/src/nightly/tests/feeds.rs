@@ -7,6 +7,7 @@ use arrow::compute::cast;
 use arrow::datatypes::{DataType, Int64Type};
 use fastrand::Rng;
 use jiff::civil::{Date, date};
+use privacy::QUORUM;
 use publication::{Period, View};
 use vault::day_checks::Decision;
 
@@ -262,6 +263,43 @@ fn a_month_waits_for_one_decision_and_shows_only_what_was_decided() {
         assert_eq!(marked.len(), 9 * usize::from(is_marked));
         assert!(marked.iter().all(|row| row.labels.iter().any(|label| *label == *"BL1")));
     }
+}
+
+#[test]
+fn a_month_whose_only_day_is_doubtful_is_refused_with_that_doubt() {
+    let mut records = sound();
+    records.retain(|record| record.day != DAYS[3] || record.person % 2 == 0);
+    let (_root, site) = new("");
+    site.loads(&records);
+    let release = |run: &Run<'_>| run.product("presence", Period::of(DAYS[3])).map(drop);
+    let refusal = site.on(&at("10-02"), release).unwrap_err().to_string();
+    assert!(refusal.contains("`quorate days accept 2026-10-01`"), "{refusal}");
+}
+
+#[test]
+fn the_visits_of_a_site_that_was_marked_are_not_missed() {
+    let (root, site) = new("");
+    let records = sound();
+    for day in &DAYS[..3] {
+        site.exports(&records, *day, SPOILED);
+    }
+    site.night_after(SPOILED);
+    let marked = root.path().join("marked.csv");
+    fs::write(&marked, "site,sensitive\nargos.co.uk,true\n").unwrap();
+    ingest::sites::update(&site.instance(), Some(&marked)).unwrap();
+
+    site.exports(&records, DAYS[3], DAYS[3]);
+    let file = root.path().join("incoming/2026-10-01/web/2026-10-01.csv");
+    let noon = 1_000 * (night_of(DAYS[3]).0.as_second() + 8 * 3_600);
+    let mut visits = fs::read_to_string(&file).unwrap();
+    // So few visits of an open site would be a doubt beside the days before the mark.
+    for person in 0..QUORUM - 1 {
+        writeln!(visits, "sim{person},{noon},www.tesco.com,30").unwrap();
+    }
+    fs::write(&file, visits).unwrap();
+    site::touch(&file, at("10-02").0);
+    site.night_after(DAYS[3]);
+    assert!(site.counted().contains_key(&("web", DAYS[3])));
 }
 
 #[test]

@@ -170,10 +170,4 @@ impl Town {
         fs::write(self.path(name).join("_SUCCESS"), "").unwrap();
         self.run(&format!("ingest {name} --period {name}"));
     }
-
-    /// Accepts November's day, which is in doubt if sites with most of October's visits were marked in between.
-    pub fn accept_doubted_day(&self) {
-        // Refused if there is no doubt.
-        self.start(&["days", "accept", &format!("{}-{:02}", MONTHS[1], DAYS[1][0])], PASSWORD);
-    }
 }
