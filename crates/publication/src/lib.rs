@@ -71,7 +71,7 @@ pub use outages::{OUTAGE, Outages};
 pub use period::Period;
 pub use places::{PLACE_ERROR, PlaceErrors};
 pub use quality::{CellsBin, QualityRecord, RescalingFactor, Share};
-pub use range::{Allowance, RANGE_ENDS, lower_bound_name};
+pub use range::{Allowance, DAYS_TO_FIND_WORKPLACES, RANGE_ENDS, lower_bound_name};
 pub use selection::{Cohort, JointFilter, Partition, Selection};
 pub use shares::{COLUMNS as SHARE_COLUMNS, Shares};
 pub use sheet::{BIAS, PERCENTS, Row, Sheet};

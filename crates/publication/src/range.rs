@@ -29,7 +29,8 @@ const DAYS_TO_SHOW_HABITS: usize = 14;
 
 /// A workplace must be seen on two days. In less than a week, a third or all of them may be found, depending on its
 /// working days and on how often phones are used. So workers and commuters are then lower bounds.
-const DAYS_TO_FIND_WORKPLACES: usize = 7;
+#[doc(hidden)]
+pub const DAYS_TO_FIND_WORKPLACES: usize = 7;
 
 /// The label that a cell has in a dimension, if it has one.
 pub type Bin<'cell> = &'cell dyn Fn(Dimension) -> Option<&'cell str>;

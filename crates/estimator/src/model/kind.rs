@@ -7,7 +7,7 @@ use publication::dimension::bands::{DWELL, STAYERS};
 use publication::dimension::{DAY_TYPES, Dimension, dayparts};
 use publication::model::Role;
 use publication::product::Rows;
-use publication::{Manifest, Measure, View, zone_masts};
+use publication::{DAYS_TO_FIND_WORKPLACES, Manifest, Measure, View, zone_masts};
 use reference::DayKind;
 use serde::{Deserialize, Serialize};
 
@@ -116,9 +116,6 @@ const MIDDAY: Range<u8> = 10..16;
 
 /// Figures of earlier versions of the method err in other ways, and keep their released ranges.
 const FIRST_FITTED_METHOD: u32 = 3;
-
-/// A workplace must be seen on two days, so in less than a week far more are missed than was fitted.
-const DAYS_TO_FIND_WORKPLACES: usize = 7;
 
 /// No smaller zone was fitted, and corrections grow no further.
 const ZONE_MASTS_MIN: f64 = 2.0;
