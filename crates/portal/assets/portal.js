@@ -32,6 +32,15 @@ function fold(page) {
   for (const it of page.querySelectorAll("details[data-folded]")) it.open = false;
 }
 
+/** A page loads only the scripts that it needs, so a map that turns into a chart lacks some. They run in their order. */
+function addScriptsOf(page) {
+  const loaded = new Set([...document.scripts].map(script => script.getAttribute("src")));
+  for (const script of page.querySelectorAll("script[src]")) {
+    const src = script.getAttribute("src");
+    if (!loaded.has(src)) document.head.append(Object.assign(document.createElement("script"), { src, async: false }));
+  }
+}
+
 function replace(page) {
   const focused = document.activeElement?.id;
   fold(page);
@@ -42,6 +51,7 @@ function replace(page) {
   }
   if (focused) document.getElementById(focused)?.focus({ preventScroll: true });
   document.getElementById("status").textContent = (document.querySelector("[data-say] .panel h2") ?? document.querySelector("[data-say]"))?.textContent ?? "";
+  addScriptsOf(page);
   document.dispatchEvent(new Event("updated"));
 }
 

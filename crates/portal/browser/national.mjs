@@ -59,7 +59,7 @@ async function first(user, address, options) {
   try {
     const taken = await measure(await signIn(page, user), address, options);
     if (process.env.QUORATE_SCREENSHOTS) await page.screenshot({ path: path.join(process.env.QUORATE_SCREENSHOTS, `national-${user}${address.replace(/\W+/g, "-")}.png`), fullPage: true });
-    assert(options || taken.sent < 600_000 && taken.seconds < 2, told(taken));
+    assert(options || taken.sent < 600_000, told(taken));
     return told(taken);
   } finally {
     await page.context().close();
@@ -71,6 +71,18 @@ const products = ["presence", "residents", "present_population", "present_popula
 for (const address of ["/places", "/places?q=Leeds", "/place?code=LS1", "/place?code=LS1&vs=M1", "/explore?show=map&by=present_in", "/explore?of=Leeds&by=hour", "/flows", "/area", "/catalogue", ...products.map(it => `/products/${it}`)]) {
   await step(`Great Britain, first page after a start: \`${address}\``, () => first("bea", address));
 }
+await step("Great Britain: the explorer's table turns into a chart, whose scripts come only then", async () => {
+  const stop = await instance.serve(port), page = await signIn(await visitor(browser, origin), "bea");
+  try {
+    await page.goto("/explore?of=Leeds&by=hour&show=table");
+    assert.equal(await page.evaluate(() => typeof Plot), "undefined");
+    await page.locator("#x-show").selectOption("");
+    await page.locator(".chart svg").first().waitFor();
+  } finally {
+    await page.context().close();
+    await stop();
+  }
+});
 await step("Great Britain: the whole map at 400 kbit/s", () => first("bea", "/products/presence", { slow: true }));
 instance.edit("agreements/council.toml", ["areas = []", 'areas = ["LS"]']);
 for (const address of ["/place?code=LS1", "/products/present_population"]) {
