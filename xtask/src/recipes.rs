@@ -2,7 +2,7 @@
 //!
 //! Each file in `xtask/recipes` is a worked example of one recipe. A quick test checks that it applies and that it changes
 //! exactly the files that the recipe lists. This task applies the examples to a copy of the source, and compiles the record
-//! of released Rust items after each. Then it builds the program, and runs what they add.
+//! of released Rust items with them. Then it builds the program, and runs what they add.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -45,11 +45,11 @@ pub(crate) fn run(root: &Path) -> Outcome {
     let target = root.join(target).join("recipes");
     for example in &examples {
         example.apply(copy.path())?;
-        compile_record(copy.path(), Some(&target)).map_err(|cause| {
-            format!("the recipe \"{}\" breaks a released item: {cause}", example.recipe)
-        })?;
-        println!("compatible: {}", example.recipe);
     }
+    // Examples only add, so none can hide what another breaks.
+    compile_record(copy.path(), Some(&target))
+        .map_err(|cause| format!("a recipe breaks a released item: {cause}"))?;
+    println!("compatible: {} recipes", examples.len());
     // With a test and with xtask, as in the checks: other targets would build the libraries again.
     let build = ["build", "--locked", "--workspace", "--bins", "--test", "door"];
     succeeds(cargo(copy.path()).args(build).env("CARGO_TARGET_DIR", &target))?;
