@@ -74,7 +74,7 @@ for (const address of ["/places", "/places?q=Leeds", "/place?code=LS1", "/place?
 await step("Great Britain: the explorer's table turns into a chart, whose scripts come only then", async () => {
   const stop = await instance.serve(port), page = await signIn(await visitor(browser, origin), "bea");
   try {
-    await page.goto("/explore?of=Leeds&by=hour&show=table");
+    await page.goto("/explore?of=LS1&measure=active_phones&by=hour&show=table");
     assert.equal(await page.evaluate(() => typeof Plot), "undefined");
     await page.locator("#x-show").selectOption("");
     await page.locator(".chart svg").first().waitFor();
