@@ -14,12 +14,15 @@ use crate::people::register::{Register, Status};
 use crate::record::rejection::Reason;
 use crate::record::short_key::is_same;
 
-/// A small file gets a small table. The largest takes 25 MB for ids of 15 digits.
+/// A small file gets a small table. The largest takes 34 MB, and more for ids longer than a head.
 const SLOTS_MIN: usize = 1 << 10;
 const SLOTS_MAX: usize = 1 << 19;
 
 /// Longer ids are not kept. This is the length of SHA-256 in hexadecimal.
 const ID_BYTES_MAX: usize = 64;
+
+/// So much of an id fits into its slot: any IMSI, phone number, MD5 or UUID.
+const HEAD_BYTES: usize = 39;
 
 /// The slots of so many rows are fetched together, and stay in the nearest cache.
 const TOGETHER: usize = 128;
@@ -33,12 +36,26 @@ pub struct Identity {
     pub status: Option<Status>,
 }
 
-#[derive(Clone, Copy, Default)]
+/// One line of the processor's cache, so that a row waits for memory once.
+#[derive(Clone, Copy)]
+#[repr(align(64))]
 struct Slot {
     pseudonym: u128,
     status: Option<Status>,
     /// Of its id; 0 while it is empty.
-    length: usize,
+    length: u8,
+    head: [u8; HEAD_BYTES],
+}
+const _: () = assert!(size_of::<Slot>() == 64);
+
+impl Slot {
+    const EMPTY: Self = Self { pseudonym: 0, status: None, length: 0, head: [0; HEAD_BYTES] };
+}
+
+/// The head of an id, and its tail.
+#[inline]
+fn parts(id: &str) -> (&[u8], &[u8]) {
+    id.as_bytes().split_at(id.len().min(HEAD_BYTES))
 }
 
 /// The ids of the last rows of one file.
@@ -48,9 +65,9 @@ pub struct RecentIds {
     /// Their number is a power of two.
     slots: Vec<Slot>,
     slots_max: usize,
-    /// The id of each slot, in `width` bytes.
-    ids: Vec<u8>,
-    width: usize,
+    /// What follows the head of each slot's id, in `tail_bytes` bytes.
+    tails: Vec<u8>,
+    tail_bytes: usize,
     misses: usize,
 }
 
@@ -80,7 +97,8 @@ impl RecentIds {
                     & (self.slots.len() - 1);
             }
             black_box(numbers.iter().fold(0, |fetched, number| {
-                fetched ^ self.slots[*number].length ^ usize::from(self.ids[number * self.width])
+                let tail = self.tails.get(number * self.tail_bytes).copied().unwrap_or_default();
+                fetched ^ self.slots[*number].length ^ tail
             }));
             let first = identities.len();
             for (row, (id, number)) in ids.iter().zip(numbers).enumerate() {
@@ -113,26 +131,33 @@ impl RecentIds {
     fn make_room(&mut self, ids: &[&str]) {
         let lengths =
             ids.iter().take(TOGETHER).map(|id| id.len()).filter(|length| *length <= ID_BYTES_MAX);
-        let width = lengths.fold(self.width.max(1), usize::max);
+        let longest = lengths.max().unwrap_or_default();
+        let tail_bytes = self.tail_bytes.max(longest.saturating_sub(HEAD_BYTES));
         let slots = (4 * self.misses).clamp(SLOTS_MIN, self.slots_max).next_power_of_two();
-        if slots > self.slots.len() || width > self.width {
-            (self.slots, self.ids, self.width) =
-                (vec![Slot::default(); slots], vec![0; slots * width], width);
+        if slots > self.slots.len() || tail_bytes > self.tail_bytes {
+            self.slots = vec![Slot::EMPTY; slots];
+            (self.tails, self.tail_bytes) = (vec![0; slots * tail_bytes], tail_bytes);
         }
     }
 
     fn held(&self, number: usize, id: &str) -> Option<Identity> {
-        let Slot { pseudonym, status, length } = self.slots[number];
-        (length > 0 && is_same(&self.ids[number * self.width..][..length], id.as_bytes()))
-            .then_some(Identity { pseudonym: Ok(pseudonym), status })
+        let (slot, (head, tail)) = (&self.slots[number], parts(id));
+        let is_held = !id.is_empty()
+            && usize::from(slot.length) == id.len()
+            && is_same(&slot.head[..head.len()], head)
+            && (tail.is_empty() || self.tails[number * self.tail_bytes..].starts_with(tail));
+        is_held.then_some(Identity { pseudonym: Ok(slot.pseudonym), status: slot.status })
     }
 
     fn keep(&mut self, number: usize, id: &str, identity: Identity) {
-        if let Ok(pseudonym) = identity.pseudonym
-            && id.len() <= self.width
+        let (head, tail) = parts(id);
+        if let (Ok(pseudonym), Ok(length)) = (identity.pseudonym, u8::try_from(id.len()))
+            && tail.len() <= self.tail_bytes
         {
-            self.slots[number] = Slot { pseudonym, status: identity.status, length: id.len() };
-            self.ids[number * self.width..][..id.len()].copy_from_slice(id.as_bytes());
+            let mut slot = Slot { pseudonym, status: identity.status, length, ..Slot::EMPTY };
+            slot.head[..head.len()].copy_from_slice(head);
+            self.slots[number] = slot;
+            self.tails[number * self.tail_bytes..][..tail.len()].copy_from_slice(tail);
         }
     }
 }
@@ -158,6 +183,10 @@ mod tests {
             let text = |number: &u32| match number {
                 0 => String::new(),
                 99 => format!("{number:070}"),
+                // These differ only in their tails, or in the last byte of their heads.
+                _ if number.is_multiple_of(3) => format!("{number:064}"),
+                _ if number.is_multiple_of(5) => format!("{number:040}"),
+                _ if number.is_multiple_of(7) => format!("{number:039}"),
                 _ => number.to_string(),
             };
             let ids: Vec<String> = numbers.iter().map(text).collect();
