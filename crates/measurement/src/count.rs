@@ -20,6 +20,7 @@ mod layout;
 mod list_cells;
 mod marginal;
 mod month;
+mod night_home_row;
 mod paged;
 mod person;
 mod pooled_cells;
@@ -55,7 +56,6 @@ pub(crate) use counters::{Counters, Counts, QualityCounts};
 pub use homes::homes_for_next_month;
 #[doc(hidden)]
 pub use inputs::reads_night_homes;
-use month::Derivation;
 pub use ranges::{count_all_on, count_on, count_range};
 use recall::Use;
 pub use settings::Counting;
@@ -211,7 +211,7 @@ pub fn count_all(
     pass((&settings, &keys), snapshot, (effort, Instant::now()), None)
 }
 
-/// Counts as [`count_here`] does. Stays and trips are taken from the `shelf`, or else derived and put there.
+/// Counts as [`count_here`] does. Stays, trips and night homes are taken from the `shelf`, or else derived and put there.
 /// A calibration is taken from it if [`prepare`] has put it there.
 ///
 /// `check` is given the files of rows before they are read.
@@ -224,28 +224,47 @@ pub fn count_with(
     (snapshot, effort): (&Snapshot, &Effort<'_>),
     check: &dyn Fn(&[&Path]) -> Result<()>,
 ) -> Result<Sealed> {
+    only(count_all_with(shelf, &[(plan, counting, key)], (snapshot, effort), check)?)
+}
+
+/// Counts as [`count_all`] does, and uses the `shelf` as [`count_with`] does.
+///
+/// # Errors
+/// As [`count_with`].
+#[doc(hidden)]
+pub fn count_all_with(
+    shelf: &Shelf,
+    plans: &[(&PrivatePlan, Counting, BoundingKey)],
+    (snapshot, effort): (&Snapshot, &Effort<'_>),
+    check: &dyn Fn(&[&Path]) -> Result<()>,
+) -> Result<Vec<Sealed>> {
     let begun = Instant::now();
+    let keys: Vec<_> = plans.iter().map(|(.., key)| *key).collect();
+    let counts = || plans.iter().map(|&(plan, counting, _)| (plan, counting));
     let count = |settings: &Settings, shelf: Option<Use<'_>>| {
         check(&settings.sources.paths.iter().map(PathBuf::as_path).collect::<Vec<_>>())?;
-        only(pass((settings, &[key]), snapshot, (effort, begun), shelf)?)
+        pass((settings, &keys), snapshot, (effort, begun), shelf)
     };
-    let is_calibration = counting == Counting::Thinning;
-    let recalling = (is_calibration || Derivation::of(plan).is_kept())
-        .then(|| Settings::recalling((plan, counting), snapshot));
-    let recalling =
-        recalling.transpose()?.filter(|it| it.derived.len() == 1 && !it.reads_night_homes());
+    let recalling = Some(Settings::recalling(counts(), snapshot)?).filter(Settings::is_kept);
     if let Some(recalling) = &recalling {
-        // A cohort has days of its own, and a calibration is of all days.
-        let of_cohort =
-            recalling.counts.iter().flat_map(|it| &it.cohorts).any(|it| it.0.derived.is_some());
-        let asked =
-            if of_cohort || is_calibration { Vec::new() } else { inputs::days_asked(plan)? };
+        // A cohort has days of its own, and so has each of several plans.
+        let has_cohort_of_stays = |count: &settings::Count| {
+            count.cohorts.iter().any(|(cohort, _)| cohort.derived.is_some())
+        };
+        let asked = match plans {
+            [(plan, ..)] if !recalling.counts.iter().any(has_cohort_of_stays) => {
+                inputs::days_asked(plan)?
+            }
+            _ => Vec::new(),
+        };
         if let Ok(sealed) = count(recalling, Some(Use::Read(shelf, &asked))) {
             return Ok(sealed);
         }
     }
-    let has_room = recalling.is_some() && !is_calibration && make_room(shelf, snapshot, 1);
-    count(&Settings::of([(plan, counting)], snapshot)?, has_room.then_some(Use::Write(shelf)))
+    let is_calibration = counts().any(|(_, counting)| counting == Counting::Thinning);
+    let has_room = !is_calibration
+        && recalling.is_some_and(|kept| make_room(shelf, snapshot, kept.derived.len()));
+    count(&Settings::of(counts(), snapshot)?, has_room.then_some(Use::Write(shelf)))
 }
 
 /// Puts a month's stays and trips on the `shelf` ahead of its first question, unless they are there or the disk is short.

@@ -14,7 +14,8 @@ use std::time::{Duration, Instant};
 use error::{Error, Result};
 use ledger::History;
 use measurement::count::{
-    Constants, Counting, Effort, Sealed, count_all, count_all_on, count_with, tables_of,
+    Constants, Counting, Effort, Sealed, count_all, count_all_on, count_all_with,
+    reads_night_homes, tables_of,
 };
 use planning::plan::PrivatePlan;
 use planning::policy::{Approval, Facts, Policy};
@@ -330,12 +331,18 @@ impl Counter<'_> {
         }
         let plans: Vec<_> = plans.map(|it| (it.0, it.1, BoundingKey::from_bytes(it.2))).collect();
         let check = |tables: &[&Path]| self.vault.check_whole(snapshot.period, tables);
-        if let [own] = plans[..]
-            && own.0.is_question()
-            && own.0.view.is_of_stays()
+        // Products of stays share their reading of the month instead, which gives them the night homes too.
+        let uses_shelf = match plans[..] {
+            [(plan, ..)] if plan.view.is_of_stays() => plan.is_question(),
+            _ => {
+                plans.iter().all(|(plan, ..)| !plan.view.is_of_stays())
+                    && plans.iter().any(|(plan, ..)| reads_night_homes(plan, snapshot))
+            }
+        };
+        if uses_shelf
             && let Some(shelf) = Shelf::of(self.vault, snapshot.period, self.run.code_hash)?
         {
-            return Ok(vec![count_with(&shelf, own, (snapshot, &effort), &check)?]);
+            return count_all_with(&shelf, &plans, (snapshot, &effort), &check);
         }
         let tables = jobs.iter().map(|it| tables_of(&it.0, snapshot));
         let tables = tables.collect::<Result<Vec<_>>>()?.concat();

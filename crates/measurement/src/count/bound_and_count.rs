@@ -97,18 +97,13 @@ struct Derived {
     lists: Vec<Rows>,
     /// What each person's silences may hide; empty if no stays are read.
     silences: Vec<Silence>,
-    /// Each person at the address, or else at the night home, if a count needs that.
-    night_homes: Option<Vec<Person>>,
 }
 
 impl Derived {
     /// The person at a position in a block, with the home that a feed reads.
     #[inline]
     fn person(&self, block: &Block, at: usize, feed: &Feed) -> Person {
-        match &self.night_homes {
-            Some(homes) if feed.reads_night_homes => homes[at],
-            _ => block.people[at],
-        }
+        feed.housed(block.people[at], &self.lists, at)
     }
 }
 
@@ -221,7 +216,7 @@ impl<'count> Counter<'count> {
 fn add_recalled_vectors(feed: &Feed, block: &Block, derived: &Derived, counters: &mut Counters) {
     let Some(list) = feed.derived else { return };
     for (at, role) in derived.roles.iter().enumerate() {
-        let person = block.people[at];
+        let person = derived.person(block, at, feed);
         if *role == Role::Customer && feed.is_paid_by(person) && feed.spec.admits(person) {
             thinning::add(thinning::of_rows(derived.lists[list].of(at)), counters);
         }
@@ -255,13 +250,16 @@ pub fn count(
         let derivers = settings.derived.iter().map(|it| (it.0.on(ground), it.1));
         (Month::new(Arc::clone(ground)), derivers.collect::<Vec<_>>())
     });
-    let mut derived =
-        Derived { night_homes: settings.reads_night_homes().then(Vec::new), ..Derived::default() };
+    let mut derived = Derived::default();
     derived.lists.resize(settings.derived.len(), Rows::default());
     settings.sources.read(files, range, |block| {
         whom.roles(block, &mut derived.roles);
-        if let Some(Recall::Reading(kept)) = &mut recall {
-            kept.read(block, &mut derived.lists[0], &mut derived.silences)?;
+        if let Some(Recall::Reading(readers)) = &mut recall {
+            derived.silences.clear();
+            derived.silences.resize(block.people.len(), Silence::NONE);
+            for (reader, list) in readers.iter_mut().zip(&mut derived.lists) {
+                reader.read(block, list, &mut derived.silences)?;
+            }
         } else if let Some((month, derivers)) = &mut stays {
             derive((block, month), derivers, &mut derived, &mut counters);
         }
@@ -287,12 +285,11 @@ pub fn count(
 fn derive(
     (block, month): (&Block, &mut Month),
     derivers: &[(Deriver, Option<usize>)],
-    Derived { roles, lists, silences, night_homes }: &mut Derived,
+    Derived { roles, lists, silences }: &mut Derived,
     counters: &mut [Counter<'_>],
 ) {
     lists.iter_mut().for_each(Rows::clear);
     silences.clear();
-    night_homes.iter_mut().for_each(Vec::clear);
     block.each_month(|(at, _), person, days| {
         let (role, mut lived) = (roles[at], month.of(person, days));
         for ((deriver, homes), list) in derivers.iter().zip(&mut *lists) {
@@ -311,16 +308,11 @@ fn derive(
             });
         }
         silences.push(lived.silence());
-        let mut housed = person;
-        if let Some(homes) = night_homes {
-            housed = lived.housed();
-            homes.push(housed);
-        }
         let mut vectors = None;
         for counter in counters.iter_mut().filter(|_| role == Role::Customer) {
             if let Counter::Thinning(own, counters) = counter
                 && own.is_paid_by(person)
-                && own.spec.admits(if own.reads_night_homes { housed } else { person })
+                && own.spec.admits(own.housed(person, lists, at))
                 && let Some(own) = vectors.get_or_insert_with(|| thinning::vectors(&mut lived))
             {
                 thinning::add(own.clone(), counters);

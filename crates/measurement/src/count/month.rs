@@ -35,6 +35,7 @@ use reference::{Geography, Network, Point, Territory};
 use serde::{Deserialize, Serialize};
 
 use super::derived_row::DerivedRow;
+use super::night_home_row;
 use super::person::Person;
 use super::silence::{Silence, Trace};
 use anchors::Anchors;
@@ -251,6 +252,8 @@ enum RowForm {
     AtHours(u32),
     /// No rows of a view, but the coordinates of the person's vectors in a calibration.
     Thinning,
+    /// No rows of a view, but the person's home, if it is not simply the address.
+    NightHome,
 }
 
 /// How the rows of a view follow from a month.
@@ -300,6 +303,16 @@ impl Derivation {
     /// That of a calibration which is kept on the shelf.
     pub fn of_thinning() -> Self {
         Self { view: View::Stay, form: RowForm::Thinning, zones: Zones::default() }
+    }
+
+    /// That of the homes which [`Lived::housed`] finds.
+    pub fn of_night_homes() -> Self {
+        Self { view: View::Stay, form: RowForm::NightHome, zones: Zones::default() }
+    }
+
+    /// Whether its rows say something of the whole month. They are filed under the first loaded day.
+    pub const fn is_of_whole_month(&self) -> bool {
+        matches!(self.form, RowForm::Thinning | RowForm::NightHome)
     }
 
     /// Whether its rows are worth keeping: they are few, each has a day, and they are the same for everybody who asks.
@@ -391,7 +404,7 @@ impl Month {
 
     /// The month of a person with these stored rows of each loaded day.
     pub const fn of<'own>(&'own mut self, person: Person, days: Days<'own>) -> Lived<'own> {
-        Lived { month: self, person, days, inferred: None, silence: Silence::NONE }
+        Lived { month: self, person, days, anchored: None, inferred: None, silence: Silence::NONE }
     }
 }
 
@@ -403,6 +416,8 @@ pub struct Lived<'own> {
     month: &'own mut Month,
     person: Person,
     days: Days<'own>,
+    /// What was found in all spells, while the timeline holds their sightings and not yet their pieces.
+    anchored: Option<(Anchors, Seen)>,
     /// What the timeline holds: whether it is of the thinned half, and what was found.
     inferred: Option<(bool, Anchors, Seen)>,
     silence: Silence,
@@ -417,12 +432,26 @@ impl Lived<'_> {
         habits.clear();
         trips.clear();
         stays.clear();
-        let (anchors, seen) = timeline.infer(self.person, (self.days, is_thinned), ground);
+        let anchored = self.anchored.take().filter(|_| !is_thinned);
+        let anchored = anchored
+            .unwrap_or_else(|| timeline.find_anchors(self.person, (self.days, is_thinned), ground));
+        let (anchors, seen) = timeline.find_pieces(self.person, anchored, ground);
         self.inferred = Some((is_thinned, anchors, seen));
         if !is_thinned {
             self.silence = seen.silence;
         }
         (anchors, seen)
+    }
+
+    /// The home and the workplace, from all spells. They need no visits, which are most of an inference.
+    fn anchors(&mut self) -> Anchors {
+        if let Some((false, anchors, _)) = self.inferred {
+            return anchors;
+        }
+        self.inferred = None;
+        let Month { ground, timeline, .. } = &mut *self.month;
+        let find = || timeline.find_anchors(self.person, (self.days, false), ground);
+        self.anchored.get_or_insert_with(find).0
     }
 
     /// What the silences may hide, without thinning; nothing if no rows were inferred.
@@ -451,12 +480,12 @@ impl Lived<'_> {
 
     /// The position of the night home's sector, or one beyond all sectors.
     fn night_home(&mut self) -> u32 {
-        self.infer(false).0.home.map_or(vault::sectors::NONE, |it| it.sector.position)
+        self.anchors().home.map_or(vault::sectors::NONE, |it| it.sector.position)
     }
 
     /// The night home.
     pub fn home(&mut self) -> migration::Home {
-        migration::home(&self.infer(false).0, &self.month.ground)
+        migration::home(&self.anchors(), &self.month.ground)
     }
 
     /// The packed trips and the packed stays, from all spells or from the thinned half.
@@ -470,6 +499,10 @@ impl Lived<'_> {
     /// Appends the packed rows of a view; that of migration needs the packed homes of `earlier` months.
     pub fn append(&mut self, of: &Deriver, earlier: &[u64], rows: &mut Vec<u64>) {
         let ground = &of.ground;
+        if of.form == RowForm::NightHome {
+            let day = ground.days.first().map_or(0, |day| day.number);
+            return rows.extend(night_home_row::of(self.person, self.housed(), day));
+        }
         if of.is_of_journeys {
             let is_abroad = |it: &StayRow| it.segment.country().is_some();
             if of.view == View::Outbound && !self.days.iter().any(|day| day.iter().any(is_abroad)) {

@@ -1,6 +1,6 @@
-//! The stays and trips of a month, kept by day for the next question, which then reads its days and infers nothing.
+//! The stays, trips and night homes of a month, kept for the next count, which then reads its days and infers nothing.
 //!
-//! Each range of people has a table for each loaded day. Guarantee: a table that opens holds all rows that the month gives
+//! Each range of people has a table for each loaded day, or one for the whole month. Guarantee: a table that opens holds all rows that the month gives
 //! for its derivation, day and range; any other is derived again. Proof: tally.md.
 
 use std::ops::Range;
@@ -34,7 +34,7 @@ pub enum Use<'own> {
     Write(&'own Shelf),
 }
 
-/// The table of each loaded day for a derived list and a range, with the day's position in the period.
+/// The table of each day that has one, for a derived list and a range, with the day's position in the period.
 fn tables(
     shelf: &Shelf,
     settings: &Settings,
@@ -43,8 +43,9 @@ fn tables(
 ) -> Result<Vec<(usize, Table)>> {
     // Homes and weights follow from all days that are counted, so leaving one out changes the rows of the others.
     let days: Vec<_> = settings.ground.iter().flat_map(|ground| ground.days()).collect();
-    let derivation = settings.derived.get(list).map(|it| &it.0);
-    days.iter().map(|day| Ok((day.0, shelf.table(&(derivation, day, &days, range))?))).collect()
+    let derivation = &settings.derived[list].0;
+    let filed = days.iter().take(if derivation.is_of_whole_month() { 1 } else { days.len() });
+    filed.map(|day| Ok((day.0, shelf.table(&(derivation, day, &days, range))?))).collect()
 }
 
 /// Whether every table of a range is finished.
@@ -56,15 +57,22 @@ pub fn is_complete(shelf: &Shelf, settings: &Settings, range: &Range<u32>) -> bo
 }
 
 impl Use<'_> {
-    /// The files that a range reads.
+    /// The files that a range reads, for each derived list.
     ///
     /// # Errors
     /// A fault when one is missing, or was not finished.
-    pub fn open(self, settings: &Settings, range: &Range<u32>) -> Result<Vec<VaultFile>> {
+    pub fn open(self, settings: &Settings, range: &Range<u32>) -> Result<Vec<Vec<VaultFile>>> {
         let Self::Read(shelf, asked) = self else { return Ok(Vec::new()) };
-        let mut days = tables(shelf, settings, 0, range)?;
-        days.retain(|it| Term::cell(asked, |_| it.0).is_some());
-        days.iter().map(|it| VaultFile::open((&it.1).into())).collect()
+        let mut files = Vec::new();
+        for (list, (derivation, _)) in settings.derived.iter().enumerate() {
+            let mut days = tables(shelf, settings, list, range)?;
+            if !derivation.is_of_whole_month() {
+                days.retain(|(day, _)| Term::cell(asked, |_| *day).is_some());
+            }
+            let opened = days.iter().map(|(_, table)| VaultFile::open(table.into()));
+            files.push(opened.collect::<Result<_>>()?);
+        }
+        Ok(files)
     }
 
     /// Begins to read these files or to write, for a range.
@@ -74,12 +82,17 @@ impl Use<'_> {
     pub fn begin<'file>(
         self,
         (settings, range): (&Settings, &Range<u32>),
-        files: &'file [VaultFile],
+        files: &'file [Vec<VaultFile>],
     ) -> Result<Recall<'file>> {
         let Self::Write(shelf) = self else {
-            let scans = files.iter().map(|it| it.scan(&COLUMNS.map(|it| it.0), range, BATCH));
-            let days = scans.map(|it| it.map(RowCursor::new)).collect::<Result<_>>()?;
-            return Ok(Recall::Reading(Reader { days, rows: Vec::new() }));
+            let mut readers = Vec::new();
+            for (files, (derivation, _)) in files.iter().zip(&settings.derived) {
+                let scans = files.iter().map(|it| it.scan(&COLUMNS.map(|it| it.0), range, BATCH));
+                let days = scans.map(|it| it.map(RowCursor::new)).collect::<Result<_>>()?;
+                let has_silences = !derivation.is_of_whole_month();
+                readers.push(Reader { days, has_silences, rows: Vec::new() });
+            }
+            return Ok(Recall::Reading(readers));
         };
         let begin = |(day, table): (usize, Table)| Some((day, shelf.write(&table, &COLUMNS).ok()?));
         let writer = |list| {
@@ -91,35 +104,29 @@ impl Use<'_> {
     }
 }
 
-/// The tables of one range.
+/// The tables of one range, for each derived list.
 pub enum Recall<'file> {
-    Reading(Reader<'file>),
-    /// One for each derived list.
+    Reading(Vec<Reader<'file>>),
     Writing(Vec<Writer>),
 }
 
 pub struct Reader<'file> {
     days: Vec<RowCursor<'file>>,
+    /// Whether its rows needed the inference of silences. Night homes are found without it.
+    has_silences: bool,
     /// Room for the rows of a block, each with the position of its person.
     rows: Vec<(usize, u64)>,
 }
 
 impl Reader<'_> {
-    /// Replaces `list` by the rows of a block, and `silences` by that of each person with a row.
+    /// Replaces `list` by the rows of a block, and notes among its `silences` that of each person with a row.
     ///
     /// # Errors
     /// `F04` when a table is damaged.
-    pub fn read(
-        &mut self,
-        block: &Block,
-        list: &mut Rows,
-        silences: &mut Vec<Silence>,
-    ) -> Result<()> {
+    pub fn read(&mut self, block: &Block, list: &mut Rows, silences: &mut [Silence]) -> Result<()> {
         let (people, all) = (block.people.len(), &mut self.rows);
         let end = block.first.saturating_add(people.try_into().unwrap_or(u32::MAX));
         all.clear();
-        silences.clear();
-        silences.resize(people, Silence::NONE);
         for day in &mut self.days {
             day.take(&(block.first..end), |batch, own| {
                 let persons = column::<UInt32Type>(batch, "person")?;
@@ -128,7 +135,9 @@ impl Reader<'_> {
                 for row in own {
                     let at = usize::try_from(persons[row] - block.first).unwrap_or_default();
                     all.push((at, rows[row]));
-                    silences[at] = Silence::unpack(packed[row]);
+                    if self.has_silences {
+                        silences[at] = Silence::unpack(packed[row]);
+                    }
                 }
                 Ok(())
             })?;

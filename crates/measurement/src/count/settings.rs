@@ -6,7 +6,7 @@ use publication::View;
 use publication::amounts::{self, PersonTotal, Ranges};
 use serde::{Deserialize, Serialize};
 
-use super::blocks::{Sources, shared};
+use super::blocks::{Rows, Sources, shared};
 use super::counters::Counters;
 use super::crossing::Crossing;
 use super::crowd_cells::CrowdCells;
@@ -15,6 +15,7 @@ use super::inputs;
 use super::joint::Joint;
 use super::list_cells::ListCells;
 use super::month::{Derivation, Ground};
+use super::night_home_row;
 use super::person::Person;
 use super::sorted_rows::RowKind;
 use super::tally::TallySpec;
@@ -86,13 +87,19 @@ pub struct Feed {
     pub crossing: Option<Crossing>,
     /// The joint filter, unless the crossing applies it.
     pub joint: Option<Joint>,
-    /// Whether a person's night home takes the place of a missing address.
-    pub reads_night_homes: bool,
+    /// The position of the night homes among the derived lists, if they take the place of missing addresses.
+    pub night_homes: Option<usize>,
     /// The total that a person must have, if it is of a cohort for which one row is not enough.
     pub total: Option<(PersonTotal, Ranges)>,
 }
 
 impl Feed {
+    /// A person with the home that it reads; `at` is their position in a block with these `derived` lists.
+    #[inline]
+    pub fn housed(&self, person: Person, derived: &[Rows], at: usize) -> Person {
+        self.night_homes.map_or(person, |list| night_home_row::housed(person, derived[list].of(at)))
+    }
+
     /// Whether the charge of its plan is sure to reach a person whom the filters admit (privacy strata.md).
     pub const fn is_paid_by(&self, person: Person) -> bool {
         !(self.has_strata && person.has_moved)
@@ -111,24 +118,30 @@ impl Settings {
         Self::default().with(plans, snapshot)
     }
 
-    /// The same of one plan whose derived rows are recalled, so that it reads no stays.
+    /// The same of plans whose derived rows are recalled, so that they read no stays.
     ///
     /// # Errors
     /// As [`Self::of`].
-    pub fn recalling(plan: (&PrivatePlan, Counting), snapshot: &Snapshot) -> Result<Self> {
-        Self { is_recalled: true, ..Self::default() }.with([plan], snapshot)
+    pub fn recalling<'plan>(
+        plans: impl IntoIterator<Item = (&'plan PrivatePlan, Counting)>,
+        snapshot: &Snapshot,
+    ) -> Result<Self> {
+        Self { is_recalled: true, ..Self::default() }.with(plans, snapshot)
     }
 
-    /// Those of a pass that derives stays, trips and the vectors of a calibration, and counts nothing.
+    /// Those of a pass that derives what most questions read, and counts nothing: stays, trips, the vectors of a
+    /// calibration, and the night homes of a month without addresses.
     ///
     /// # Errors
     /// `F10` when the masts cannot be read.
     pub fn deriving(snapshot: &Snapshot) -> Result<Self> {
         let mut sources = Sources::default();
         sources.add(&inputs::of_stays(snapshot, false), &super::withheld::WithheldTables::new());
-        let [stays, trips] = Derivation::of_stays_and_trips();
-        let derived =
-            [stays, trips, Derivation::of_thinning()].map(|derivation| (derivation, None)).into();
+        let derivations = Derivation::of_stays_and_trips()
+            .into_iter()
+            .chain(snapshot.has_night_homes().then(Derivation::of_night_homes))
+            .chain([Derivation::of_thinning()]);
+        let derived = derivations.map(|derivation| (derivation, None)).collect();
         Ok(Self {
             sources,
             derived,
@@ -157,11 +170,9 @@ impl Settings {
         Ok(self)
     }
 
-    /// Whether any count needs night homes.
-    pub fn reads_night_homes(&self) -> bool {
-        self.counts.iter().any(|it| {
-            it.own.reads_night_homes || it.cohorts.iter().any(|(feed, _)| feed.reads_night_homes)
-        })
+    /// Whether it derives any rows, and only such as are worth keeping.
+    pub fn is_kept(&self) -> bool {
+        !self.derived.is_empty() && self.derived.iter().all(|(derivation, _)| derivation.is_kept())
     }
 
     /// The counters of each count, at zero.
@@ -182,8 +193,9 @@ impl Settings {
         let mut inputs = inputs::of(plan, snapshot)?;
         inputs.retain(|it| !self.is_recalled || it.kind != RowKind::Stay);
         let stored = self.sources.add(&inputs, &super::withheld::of_plan(plan, snapshot)?);
-        let reads_night_homes = inputs::reads_night_homes(plan, snapshot);
-        if (view.is_of_stays() || reads_night_homes) && self.ground.is_none() {
+        let night_homes = inputs::reads_night_homes(plan, snapshot)
+            .then(|| shared(&mut self.derived, (Derivation::of_night_homes(), None)));
+        if (view.is_of_stays() || night_homes.is_some()) && self.ground.is_none() {
             self.ground = Some(Arc::new(Ground::of(snapshot)?));
         }
         if let Counting::Cells(constants) = how {
@@ -204,7 +216,7 @@ impl Settings {
             has_strata: plan.strata(snapshot).is_some(),
             crossing: view.is_crossed().then(|| Crossing::of(plan, &days)).transpose()?,
             joint: Joint::of(plan).filter(|_| !view.is_crossed()),
-            reads_night_homes,
+            night_homes,
             total: None,
         })
     }

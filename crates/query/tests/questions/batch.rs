@@ -258,7 +258,7 @@ fn derived_stays_are_encrypted_follow_objections_and_lose_only_the_erased() {
         shelved(&operator).into_iter().map(|it| (fs::read(&it).unwrap(), it)).collect()
     };
     let prepared = written();
-    assert!(prepared.len() == 15 && prepared.iter().all(|(bytes, _)| bytes.starts_with(b"QENC1")));
+    assert!(prepared.len() == 11 && prepared.iter().all(|(bytes, _)| bytes.starts_with(b"QENC1")));
     assert!(
         shelved(&operator).iter().all(|it| vault::keys::Kept::of(it) == vault::keys::Kept::Stays)
     );
@@ -271,7 +271,7 @@ fn derived_stays_are_encrypted_follow_objections_and_lose_only_the_erased() {
 
     leave_out(&operator.instance, "silent-000777", Request::Erase, &SystemClock).unwrap();
     let (copied, vault) = (written(), Vault::open(&operator.instance).unwrap());
-    assert!(copied.len() == 15 && prepared.iter().all(|(_, file)| !file.exists()));
+    assert!(copied.len() == 11 && prepared.iter().all(|(_, file)| !file.exists()));
     let (gone, keys) =
         (vault.snapshot(october()).unwrap().excluded, vault.stay_key(october()).unwrap().unwrap());
     assert_eq!(gone.len(), 501);

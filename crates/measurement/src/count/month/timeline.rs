@@ -71,21 +71,31 @@ impl Timeline {
         }
     }
 
-    /// Replaces the pieces by those of a person, from all spells or from the thinned half.
-    pub fn infer(
+    /// Where a person lives and works, from all spells or from the thinned half. The pieces are still the last person's.
+    pub fn find_anchors(
         &mut self,
         person: Person,
         days: (Days<'_>, bool),
         ground: &Ground,
     ) -> (Anchors, Seen) {
-        let mut seen = self.read(days, ground);
+        let seen = self.read(days, ground);
         self.places.find(&mut self.sightings, &ground.network);
+        let Self { clock, sightings, places, hours, .. } = self;
+        (Anchors::of(person, (sightings, places), (ground, clock), hours), seen)
+    }
+
+    /// Replaces the pieces by those of the person for whom [`Self::find_anchors`] has just returned these.
+    pub fn find_pieces(
+        &mut self,
+        person: Person,
+        (anchors, mut seen): (Anchors, Seen),
+        ground: &Ground,
+    ) -> (Anchors, Seen) {
         let Self { clock, sightings, places, hours, visits, regulars, ways, spots, pieces, .. } =
             self;
         let drawn = |it| ground.drawn(places.mast(it), person.token).unwrap_or(Spot::NONE);
         spots.clear();
         spots.extend((0..places.len()).map(drawn));
-        let anchors = Anchors::of(person, (sightings, places), (ground, clock), hours);
         let inference = Inference {
             ground,
             clock,
