@@ -30,6 +30,7 @@ mod row_map;
 mod scan;
 mod settings;
 mod silence;
+mod site_uses;
 mod sorted_rows;
 mod tally;
 mod terms;

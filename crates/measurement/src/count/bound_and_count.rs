@@ -24,6 +24,7 @@ use super::person::Person;
 use super::recall::Recall;
 use super::settings::{Count, Counting, Feed, Settings};
 use super::silence::Silence;
+use super::site_uses::{SiteUses, site_numbers};
 use super::tally::Tally;
 use super::thinning;
 use vault::Snapshot;
@@ -95,6 +96,8 @@ struct Derived {
     roles: Vec<Role>,
     /// One for each derived list of the settings.
     lists: Vec<Rows>,
+    /// One for each list of visits that the settings add up by site.
+    by_site: Vec<SiteUses>,
     /// What each person's silences may hide; empty if no stays are read.
     silences: Vec<Silence>,
 }
@@ -113,6 +116,8 @@ struct Tap<'feed> {
     lists: Option<ListCells>,
     crossing: Option<Crossing>,
     crowd: Option<CrowdCells>,
+    /// One row for each site.
+    sites: Vec<u64>,
     passed: Vec<u64>,
 }
 
@@ -123,6 +128,7 @@ impl<'feed> Tap<'feed> {
             lists: feed.lists.clone(),
             crossing: feed.crossing.clone(),
             crowd: feed.crowd.clone(),
+            sites: Vec::new(),
             passed: Vec::new(),
         }
     }
@@ -135,11 +141,22 @@ impl<'feed> Tap<'feed> {
         if let Some(crowd) = &mut self.crowd {
             return crowd.rows(person, stored);
         }
-        let rows = match (feed.derived, &mut self.crossing, &mut self.lists) {
-            (Some(list), Some(crossing), _) => crossing.rows(person, of.lists[list].of(at), stored),
-            (Some(list), ..) => of.lists[list].of(at),
+        let derived = feed.derived.map(|list| of.lists[list].of(at));
+        let uses = feed.by_site.map(|list| of.by_site[list].of(at));
+        let rows = match (derived, uses, &mut self.crossing, &mut self.lists) {
+            (Some(stays), Some(uses), Some(crossing), _) => {
+                self.sites.clear();
+                self.sites.extend(uses.iter().map(|used| used.visit()));
+                crossing.rows(person, stays, &self.sites)
+            }
+            (Some(stays), None, Some(crossing), _) => crossing.rows(person, stays, stored),
+            (Some(rows), ..) => rows,
             _ if feed.view == View::Subscriber => &[0],
-            (.., Some(lists)) => lists.rows(stored),
+            (_, Some(uses), _, Some(lists)) => lists.rows(uses),
+            (_, Some(uses), _, None) => {
+                site_numbers(uses, feed.spec.sites(), &mut self.sites);
+                &self.sites
+            }
             _ => stored,
         };
         let Some(joint) = &feed.joint else { return rows };
@@ -252,8 +269,12 @@ pub fn count(
     });
     let mut derived = Derived::default();
     derived.lists.resize(settings.derived.len(), Rows::default());
+    derived.by_site.resize_with(settings.by_site.len(), SiteUses::new);
     settings.sources.read(files, range, |block| {
         whom.roles(block, &mut derived.roles);
+        for (uses, list) in derived.by_site.iter_mut().zip(&settings.by_site) {
+            uses.add_up((0..block.people.len()).map(|at| block.lists[*list].of(at)));
+        }
         if let Some(Recall::Reading(readers)) = &mut recall {
             derived.silences.clear();
             derived.silences.resize(block.people.len(), Silence::NONE);
@@ -285,7 +306,7 @@ pub fn count(
 fn derive(
     (block, month): (&Block, &mut Month),
     derivers: &[(Deriver, Option<usize>)],
-    Derived { roles, lists, silences }: &mut Derived,
+    Derived { roles, lists, silences, .. }: &mut Derived,
     counters: &mut [Counter<'_>],
 ) {
     lists.iter_mut().for_each(Rows::clear);

@@ -65,7 +65,8 @@ impl Crossing {
         })
     }
 
-    /// The numbered rows of a person with these packed stays, or hours of stays in order of time, and visits in detail.
+    /// The numbered rows of a person with these packed stays, and one visit to each of their sites; or with hours of stays in order of
+    /// time, and all visits in detail.
     pub fn rows(&mut self, person: Person, stays: &[u64], visits: &[u64]) -> &[u64] {
         let passes = |stay: u64, visit: u64| {
             self.joint.as_ref().is_none_or(|it| it.holds(person, stay, visit))
@@ -89,13 +90,8 @@ impl Crossing {
             }
             let stays = stays.iter().filter(|it| self.days >> time(**it).0 & 1 == 1);
             if self.joint.is_some() {
-                // One visit stands for all visits to its site.
-                self.sites.clear();
-                self.sites.extend(visits);
-                self.sites.sort_unstable_by_key(|it| part(*it, Dimension::Site));
-                self.sites.dedup_by_key(|it| part(*it, Dimension::Site));
                 for (stay, place) in stays.filter_map(|it| Some((*it, sides.stay.cell(*it)?))) {
-                    let own = self.sites.iter().filter(|it| passes(stay, **it));
+                    let own = visits.iter().filter(|it| passes(stay, **it));
                     self.rows.extend(own.filter_map(|it| Some(row(place, sides.site(*it)?, 0))));
                 }
                 continue;

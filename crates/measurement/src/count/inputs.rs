@@ -93,13 +93,12 @@ fn kind(plan: &PrivatePlan, date: Date, weekend: bool) -> RowKind {
     let day = position(plan, date);
     match plan.view {
         View::Activity => RowKind::Activity { weekend, day },
-        view if in_detail(plan) => RowKind::Detailed {
+        view if view.is_of_web() || in_detail(plan) => RowKind::Detailed {
             weekend,
             day,
             is_of_web: view.is_of_web(),
             columns: Columns::of(plan),
         },
-        View::Presence => RowKind::Presence { weekend },
-        _ => RowKind::Visit,
+        _ => RowKind::Presence { weekend },
     }
 }

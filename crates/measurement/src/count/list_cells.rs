@@ -4,14 +4,15 @@
 //! Proof: tally.md. Source: products §12.
 
 use std::collections::BTreeSet;
-use std::iter::repeat_n;
 
 use jiff::civil::Date;
 use publication::dimension::lists::{Lists, SPANS, VISITS_AT_LEAST};
 use publication::dimension::{Dimension, NOWHERE};
 use serde::{Deserialize, Serialize};
 
-use super::row_map::{OTHER_DAY, numbered, part};
+use super::layout::{AMOUNT, mask};
+use super::row_map::numbered;
+use super::site_uses::SiteUse;
 use planning::plan::{Family, PrivatePlan};
 
 /// Finds the cells of one person after another; its lists are only room, and are emptied for each.
@@ -58,11 +59,9 @@ impl ListCells {
         })
     }
 
-    /// The numbered rows of a person with these visits in detail.
-    pub fn rows(&mut self, visits: &[u64]) -> &[u64] {
-        self.gather(visits);
-        let bit = |visit: &u64| 1_u64.unbounded_shl(self.listed[part(*visit, Dimension::Site)]);
-        let first_sites = self.rows.iter().map(bit).fold(0, |all, site| all | site);
+    /// The numbered rows of a person with these uses of sites.
+    pub fn rows(&mut self, uses: &[SiteUse]) -> &[u64] {
+        let first_sites = self.gather(uses);
         self.rows.clear();
         let (loaded, days) = &self.days;
         for (family, rows) in (0..).zip(&self.families) {
@@ -91,35 +90,42 @@ impl ListCells {
                         let cells = on.chain(until.map(|day| days + day));
                         self.rows.extend(cells.map(|it| row(list * SPANS.len() * days + it)));
                     }
-                    // A row for each visit, so that visits can be summed.
-                    _ => self.rows.extend(repeat_n(row(list), own.visits)),
+                    // These rows carry the visits, so that visits can be summed.
+                    _ => self.rows.extend(amounts(own.visits).map(|visits| row(list) | visits)),
                 }
             }
         }
         &self.rows
     }
 
-    /// Notes the visits to listed sites on days of the period.
-    fn gather(&mut self, visits: &[u64]) {
-        let is_counted = |visit: &&u64| {
-            self.listed.get(part(**visit, Dimension::Site)).is_some_and(|it| *it != NOWHERE)
-                && part(**visit, Dimension::Day) != usize::from(OTHER_DAY)
-        };
-        self.rows.clear();
-        self.rows.extend(visits.iter().filter(is_counted));
-        let lists = self.lists.bits().iter().map(Some).chain([None]);
-        for (own, list) in self.uses.iter_mut().zip(lists) {
-            *own = self.rows.iter().fold(Use::default(), |before, &visit| {
-                let members =
-                    list.map_or(1, |it| it.get(part(visit, Dimension::Site)).copied().unwrap_or(0));
-                Use {
-                    members: before.members | members,
-                    days: before.days | u32::from(members != 0) << part(visit, Dimension::Day),
-                    visits: before.visits + usize::from(members != 0),
+    /// Notes the visits to listed sites on days of the period. Returns a bit for each of the list's first sites that has any.
+    fn gather(&mut self, uses: &[SiteUse]) -> u64 {
+        self.uses.fill(Use::default());
+        let mut first_sites = 0;
+        for used in uses.iter().filter(|used| used.visits_of_period() > 0) {
+            let site = usize::from(used.site);
+            let Some(&position) = self.listed.get(site).filter(|it| **it != NOWHERE) else {
+                continue;
+            };
+            first_sites |= 1_u64.unbounded_shl(position);
+            let in_lists =
+                self.lists.bits().iter().map(|list| list.get(site).copied().unwrap_or(0));
+            for (of_list, members) in self.uses.iter_mut().zip(in_lists.chain([1])) {
+                if members != 0 {
+                    of_list.members |= members;
+                    of_list.days |= used.days_of_period();
+                    of_list.visits += used.visits_of_period();
                 }
-            });
+            }
         }
+        first_sites
     }
+}
+
+/// A number of visits in parts that a row can carry.
+fn amounts(visits: usize) -> impl Iterator<Item = u64> {
+    let (visits, most) = (u64::try_from(visits).unwrap_or_default(), mask(&AMOUNT));
+    (0..visits.div_ceil(most)).map(move |before| most.min(visits - before * most))
 }
 
 /// The positions of the set bits, ascending.

@@ -17,6 +17,7 @@ use super::list_cells::ListCells;
 use super::month::{Derivation, Ground};
 use super::night_home_row;
 use super::person::Person;
+use super::row_map::in_detail;
 use super::sorted_rows::RowKind;
 use super::tally::TallySpec;
 use super::weighting::Constants;
@@ -52,6 +53,8 @@ pub struct Settings {
     pub ground: Option<Arc<Ground>>,
     /// Each list of rows that is derived from stays, and the list of the sources with the earlier homes that it needs.
     pub derived: Vec<(Derivation, Option<usize>)>,
+    /// The lists of the sources whose visits are added up by site.
+    pub by_site: Vec<usize>,
     pub counts: Vec<Count>,
     is_recalled: bool,
 }
@@ -77,6 +80,8 @@ pub struct Feed {
     pub stored: usize,
     /// The position of its rows among the derived lists, if it is a view of stays.
     pub derived: Option<usize>,
+    /// The position of its visits among those that are added up by site, if it reads no single visits.
+    pub by_site: Option<usize>,
     /// What turns a person's visits into cells, if the plan is by named lists.
     pub lists: Option<ListCells>,
     /// What turns a person's presence into cells, if the plan is of an event.
@@ -206,12 +211,17 @@ impl Settings {
         } else if self.is_recalled {
             derived = Some(shared(&mut self.derived, (Derivation::of_thinning(), None)));
         }
+        let lists = ListCells::of(plan, &days);
+        let reads_sites = view == View::StaySite || lists.is_some() || !in_detail(plan);
+        let by_site = (view.is_of_web() && view != View::LocatedVisit && reads_sites)
+            .then(|| shared(&mut self.by_site, stored));
         Ok(Feed {
             spec,
             view,
             stored,
             derived,
-            lists: ListCells::of(plan, &days),
+            by_site,
+            lists,
             crowd: CrowdCells::of(plan, &snapshot.geography),
             has_strata: plan.strata(snapshot).is_some(),
             crossing: view.is_crossed().then(|| Crossing::of(plan, &days)).transpose()?,

@@ -20,14 +20,13 @@ use vault::people::Attributes;
 /// How a row of a table names its cell.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum RowKind {
-    /// `visit`: the site number, or a count of other records (`vault/visit.rs`).
-    Visit,
     /// `presence` of one day: district and hour, with the kind of that day.
     Presence {
         /// Saturday or Sunday.
         weekend: bool,
     },
-    /// Either, of one day, in detail: a site, its hour and its minutes, or a district and the hour.
+    /// `visit` or `presence` of one day, in detail: a site, its hour and its minutes, or a district and the hour. In the place of a
+    /// site may stand a count of other records (`vault/visit.rs`).
     Detailed {
         /// Saturday, Sunday or a holiday.
         weekend: bool,
@@ -56,7 +55,6 @@ impl RowKind {
     #[must_use]
     pub fn columns(self) -> Vec<&'static str> {
         match self {
-            Self::Visit => vec!["person", "site"],
             Self::Presence { .. } => vec!["person", "district", "hour"],
             Self::Detailed { is_of_web, columns, .. } => {
                 ["person", if is_of_web { "site" } else { "district" }]
@@ -99,7 +97,6 @@ impl RowKind {
         let long = |name| column::<UInt32Type>(batch, name).map(|it| &it[rows.clone()]);
         let people = long("person")?.iter().map(|it| u64::from(it - first) << ROW_BITS);
         match self {
-            Self::Visit => out.extend(people.zip(long("site")?).map(|it| it.0 | u64::from(*it.1))),
             Self::Presence { weekend } => {
                 let cells = short("district")?.iter().zip(bytes("hour")?);
                 let cells = cells.map(|it| u64::from(presence_cell(*it.0, *it.1, weekend)));

@@ -114,6 +114,11 @@ impl TallySpec {
         self
     }
 
+    /// How many numbers the site list has.
+    pub const fn sites(&self) -> usize {
+        self.sites
+    }
+
     /// Whether a person passes the filters on people.
     pub fn admits(&self, person: Person) -> bool {
         Term::cell(&self.people, |dimension| person.stored(dimension)).is_some()
@@ -317,8 +322,8 @@ impl FamilySpec {
         let (rows, mut measures) = (RowMap::of(plan, family)?, Vec::new());
         let marginal = |it| MarginalSpec::of((plan, family, it), attributes, &mut measures);
         let marginals = family.marginals.iter().map(marginal).collect::<Result<_>>()?;
-        if plan.view == View::Present {
-            // These rows carry their number of days where others carry minutes.
+        if plan.view == View::Present || family.rows == [Dimension::List] {
+            // These rows carry their number of days or visits where others carry minutes.
             measures.fill(Measure::Minutes);
         }
         let quality = family.quality.as_ref();

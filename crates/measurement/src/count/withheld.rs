@@ -134,7 +134,7 @@ impl WithheldPlaces {
             start = run.end + 1;
             if run.is_empty() { Ok(()) } else { kind.pack((batch, run), first, out) }
         };
-        if matches!(kind, RowKind::Visit | RowKind::Detailed { is_of_web: true, .. }) {
+        if matches!(kind, RowKind::Detailed { is_of_web: true, .. }) {
             let sites = &column::<UInt32Type>(batch, "site")?[rows];
             let runs = sites.split(|site| usize::try_from(*site).is_ok_and(is_withheld));
             runs.map(<[u32]>::len).try_for_each(pack_run)
