@@ -241,7 +241,9 @@ impl Books {
         self.ahead = ahead.ok_or("charge numbers are used twice")?;
         for (period, lost) in &restoration.lost {
             let (cost, caps) = lost.cost().zip(lost.caps()).ok_or("a loss is not a number")?;
-            self.account(period, caps).spending.add(cost, None);
+            let account = self.account(period, caps);
+            lost.add_as_loss(cost, &mut account.spending);
+            account.confined = lost.confined.clone().or_else(|| account.confined.take());
         }
         self.series.close();
         self.closed = self.closed.take().max(restoration.closed.clone());

@@ -7,7 +7,7 @@ use std::fmt;
 
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
-use privacy::{Accountant, Budget, Strata};
+use privacy::{Accountant, Budget, Spending, Strata};
 use serde::{Deserialize, Serialize};
 
 use crate::receipts::Receipts;
@@ -360,7 +360,8 @@ pub struct Paid {
     pub cap_rho: String,
     /// What the period allows in δ.
     pub cap_delta: String,
-    /// The newest charge that not everybody paid; the amounts are then the most that anybody paid.
+    /// The newest charge that not everybody paid; the amounts are then the most that anybody paid. In a restoration they
+    /// then take the place of all that single strata had paid.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub confined: Option<ChargeId>,
 }
@@ -375,6 +376,16 @@ impl Paid {
             cap_delta: caps.delta.to_string(),
             confined,
         }
+    }
+
+    /// Adds it to `spending` as the loss of a restoration, whose amounts are `cost`. Nobody's sum falls.
+    pub(crate) fn add_as_loss(&self, cost: Budget, spending: &mut Spending) {
+        let mut added = cost;
+        if self.confined.is_some() {
+            added = spending.by_everybody().saturating_add(cost).greatest(spending.most(None));
+            *spending = Spending::default();
+        }
+        spending.add(added, None);
     }
 
     /// What was paid, or `None` when a figure is not one that this ledger writes.

@@ -239,16 +239,22 @@ impl History {
     /// be determined. What a restored copy had lost may have been for anything, so it always counts, for everybody.
     #[must_use]
     pub fn spending(&self, period: &str, wanted: impl Fn(&Charge) -> bool) -> Spending {
-        let own = self.entries.iter().filter_map(|entry| match &entry.record {
-            Record::Charge(it) if it.period == period && wanted(it) => {
-                Some((it.cost(), it.payers()))
-            }
-            Record::Restoration(it) => it.lost.get(period).map(|it| (it.cost(), None)),
-            _ => None,
-        });
         let mut spending = Spending::default();
-        for (cost, strata) in own.chain(self.books.is_closed(period).then_some((None, None))) {
-            spending.add(cost.unwrap_or(Budget::MAX), strata.as_ref());
+        for entry in &self.entries {
+            match &entry.record {
+                Record::Charge(charge) if charge.period == period && wanted(charge) => {
+                    spending.add(charge.cost().unwrap_or(Budget::MAX), charge.payers().as_ref());
+                }
+                Record::Restoration(restoration) => {
+                    if let Some(lost) = restoration.lost.get(period) {
+                        lost.add_as_loss(lost.cost().unwrap_or(Budget::MAX), &mut spending);
+                    }
+                }
+                _ => {}
+            }
+        }
+        if self.books.is_closed(period) {
+            spending.add(Budget::MAX, None);
         }
         spending
     }

@@ -123,5 +123,8 @@ fn beyond(paid: &Paid, copy: Option<&Paid>, of_all: Budget) -> Option<Paid> {
     let lost = paid.cost()?.saturating_sub(known.unwrap_or(of_all));
     let lower = copy.is_some_and(|it| it.caps() != paid.caps());
     let (rho, delta) = (lost.rho.to_string(), lost.delta.to_string());
-    (lost != Budget::ZERO || lower).then(|| Paid { rho, delta, confined: None, ..paid.clone() })
+    // The loss then includes what the copy's own strata paid, and the mark keeps that from counting twice.
+    let has_strata = copy.is_some_and(|it| it.confined.is_some());
+    let confined = paid.confined.clone().filter(|_| known.is_none() && has_strata);
+    (lost != Budget::ZERO || lower).then(|| Paid { rho, delta, confined, ..paid.clone() })
 }

@@ -221,6 +221,28 @@ fn a_stratum_gets_nothing_back_that_it_paid_after_the_copy_was_made() {
 }
 
 #[test]
+fn what_a_stratum_paid_before_the_copy_was_made_counts_once_however_often_it_is_restored() {
+    for (later_stratum, later_rho, most) in
+        [("LS", "0.004", "0.044"), ("M", "0.004", "0.04"), ("M", "0.015", "0.045")]
+    {
+        let (place, kept) = (filled(), TempDir::new().unwrap());
+        drop(place.open().charge(within(("one", &["LS"]), "0.01"), AT).unwrap());
+        copy(&place.dir, kept.path());
+        drop(place.open().charge(within(("one", &[later_stratum]), later_rho), AT).unwrap());
+        for _restore in 0..2 {
+            copy(kept.path(), &place.dir);
+            let ledger = go_on(&place, WHY).unwrap();
+            for stratum in ["LS", "M"] {
+                let strata = within(("one", &[stratum]), "0").strata;
+                let books = ledger.history().accountant("2026-10", Budget::MAX, strata.as_ref());
+                let summed = ledger.history().spending("2026-10", |_| true).most(strata.as_ref());
+                assert_eq!([books.spent().rho, summed.rho].map(|rho| rho.to_string()), [most; 2]);
+            }
+        }
+    }
+}
+
+#[test]
 fn a_closed_month_counts_in_the_year_with_its_own_caps() {
     let place = filled();
     let ledger = go_on(&place, Restored { month: "2026-10", count_all: true, ..WHY }).unwrap();

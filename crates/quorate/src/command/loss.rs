@@ -58,10 +58,12 @@ pub fn still_spent(restoration: &Restoration) -> String {
     let mut text = String::new();
     for (period, lost) in &restoration.lost {
         let (rho, delta) = (&lost.rho, &lost.delta);
-        let _ = writeln!(
-            text,
-            "{period}: rho {rho} and delta {delta} were charged later, and still count"
-        );
+        let why = if lost.confined.is_some() {
+            "now count for everybody, in place of the later charges and of all charges to single home areas"
+        } else {
+            "were charged later, and still count"
+        };
+        let _ = writeln!(text, "{period}: rho {rho} and delta {delta} {why}");
     }
     if let Some(last) = &restoration.closed {
         let _ = writeln!(text, "every month up to {last}: the whole budget counts as spent");
