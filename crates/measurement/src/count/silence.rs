@@ -34,7 +34,7 @@ pub enum Trace {
     Regular,
     /// In a single spell. With a little less luck it would have been missed, and others were.
     Glimpse,
-    /// Near the home or workplace, where a glimpse passes for an echo and is lost too.
+    /// Near the home, or near the workplace on a day at work, where a glimpse passes for an echo and is lost too.
     Nearby,
 }
 

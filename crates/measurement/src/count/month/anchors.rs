@@ -230,12 +230,9 @@ impl Anchors {
         }
     }
 
-    /// Whether a mast is so near the home or the workplace that a brief sighting there is taken for an echo.
-    pub(super) fn is_within_echo(&self, mast: u32, ground: &Ground) -> bool {
-        self.home
-            .iter()
-            .chain(&self.work)
-            .any(|anchor| are_within(anchor.mast, mast, ECHO_M, &ground.network))
+    /// Whether a mast may serve the phone at the home.
+    pub(super) fn reaches_home(&self, mast: u32, ground: &Ground) -> bool {
+        self.home.is_some_and(|home| are_within(home.mast, mast, ECHO_M, &ground.network))
     }
 
     /// Whether a mast may serve the phone at the workplace.

@@ -71,15 +71,26 @@ impl Regulars {
     /// Gives each visit its trace, while it is still as long as the sightings show it.
     pub(super) fn trace(&self, visits: &mut [Visit], of: &Inference<'_>) {
         for visit in visits {
-            let day = of.ground.days.get(of.clock.days(&(visit.start..visit.end)).start);
-            let Some((place, day)) = visit.place.zip(day) else { continue };
+            let position = of.clock.days(&(visit.start..visit.end)).start;
+            let Some((place, day)) = visit.place.zip(of.ground.days.get(position)) else {
+                continue;
+            };
             // The night at home is assumed, and so never missed.
             let is_night_at_home = visit.place == of.home()
                 && (of.clock.is_night(visit.start) || of.clock.is_night(visit.end));
             let is_anchor = [of.home(), of.work()].contains(&visit.place);
+            // An echo hides a visit only inside a stay at its place. On a day off, a sighting that is taken for the
+            // workplace is still a visit there, so nothing is lost.
+            let is_at_work = !day.is_free
+                || of.work().is_some_and(|work| self.0[work][1].days >> position & 1 == 1);
+            let may_be_echo = || {
+                let mast = of.places.mast(place);
+                of.anchors.reaches_home(mast, of.ground)
+                    || is_at_work && of.anchors.reaches_work(mast, of.ground)
+            };
             visit.trace = if self.0[place][usize::from(day.is_free)].is_regular {
                 Trace::Regular
-            } else if !is_anchor && of.anchors.is_within_echo(of.places.mast(place), of.ground) {
+            } else if !is_anchor && may_be_echo() {
                 Trace::Nearby
             } else if visit.end - visit.start <= GLIMPSE_STEPS && !is_night_at_home {
                 Trace::Glimpse

@@ -91,3 +91,20 @@ fn commutes_are_found_at_the_hours_of_their_own_town() {
         assert!(on_time > 0.9, "from {start}:00: {on_time} of {trips:?}");
     }
 }
+
+#[test]
+fn a_long_outing_near_the_workplace_on_a_day_off_stands_for_no_other() {
+    // Mast 7 is a neighbour of the workplace, which serves this phone at other hours. Mast 12 is far from both anchors.
+    let trips_with_outing_to = |mast: u8| {
+        let day = |is_free, _: &mut Rng| {
+            if is_free {
+                format!("8:00-9:00@0 13:00-15:00@{mast} 19:00-20:00@0")
+            } else {
+                "7:00-7:30@0 10:00-11:00@6 14:00-15:00@6 19:00-20:00@0".to_owned()
+            }
+        };
+        trips_by_hour(7, day).iter().sum::<f64>()
+    };
+    let [near_work, far_away] = [7, 12].map(trips_with_outing_to);
+    assert!((near_work - 14.0).abs() < 0.01 && (far_away - 14.0).abs() < 0.01, "{near_work}");
+}
