@@ -13,6 +13,7 @@ mod rates;
 mod ratios;
 mod shared_audiences;
 mod silent_crowds;
+mod unanswered;
 mod visitors;
 mod without_age;
 
@@ -31,7 +32,7 @@ use crate::estimate::Answer;
 use crate::measure::Formula;
 use crate::model::Model;
 use crate::published::{Basis, Published, Table};
-use crate::request::{Form, Request, refusal};
+use crate::request::{Form, Request};
 
 type Tables = Vec<Rc<dyn Table>>;
 
@@ -96,32 +97,7 @@ impl<'published> Estimator<'published> {
         if let Some(answer) = self.estimate(request)? {
             return Ok(answer);
         }
-        let name = request.measure.name;
-        let describe = |layout: &Layout<'_>| {
-            let keys: Vec<&str> = layout.keys().iter().map(|key| key.name()).collect();
-            format!(
-                "{} in {}",
-                if keys.is_empty() { "total".to_owned() } else { keys.join(" + ") },
-                layout.release.period
-            )
-        };
-        let mut layouts = self.layouts(request.measure, &request.when, request.basis)?;
-        if layouts.is_empty() {
-            layouts = self.layouts(request.measure, &crate::When::Newest, request.basis)?;
-        }
-        let mut offered: Vec<String> = layouts.iter().map(describe).collect();
-        offered.sort();
-        offered.dedup();
-        Err(if offered.is_empty() {
-            let products: Vec<&str> =
-                request.measure.counted().readings.iter().map(|reading| reading.product).collect();
-            refusal(format!("no release that you may see has `{name}`"))
-                .remedy(format!("it comes with the product `{}`", products.first().unwrap_or(&"")))
-        } else {
-            refusal(format!("`{name}` is not published in this form for {}", request.when))
-                .allowed(offered.join("; "))
-                .remedy("give each key of one of these a value, or make it a breakdown; a place must be of that key's level")
-        })
+        Err(self.why_unanswered(request)?)
     }
 
     fn district_map(&self) -> &DistrictMap {

@@ -7,6 +7,7 @@ mod one_number;
 mod operator;
 mod requests;
 mod sparse;
+mod tidy_rows;
 mod totals_and_rates;
 mod unknown_age;
 mod zones;

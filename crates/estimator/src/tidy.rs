@@ -198,6 +198,11 @@ pub static TABLES: &[TidyTable] = &[
     monthly("web_minutes", &measure::WEB_MINUTES, "one row for each site or category, and month"),
 ];
 
+/// The text of the column `kind`.
+fn kind_of(subject: Dimension, estimator: &Estimator<'_>) -> &'static str {
+    subject.level().map_or(subject.name(), |level| estimator.published.geography().word(level))
+}
+
 impl TidyTable {
     /// The table of a name.
     #[must_use]
@@ -297,9 +302,9 @@ impl TidyTable {
     pub fn rows(&self, estimator: &Estimator<'_>, month: Period) -> Result<Vec<Row>> {
         let mut rows = Vec::new();
         for when in self.periods(estimator, month)? {
-            for subject in self.measure.subjects {
+            for subject in self.kinds(estimator) {
                 let ends =
-                    [*subject].into_iter().chain(far_end_of(*subject).filter(|_| self.is_of_flows));
+                    [subject].into_iter().chain(far_end_of(subject).filter(|_| self.is_of_flows));
                 let keys = ends
                     .chain(self.by.iter().copied())
                     .chain((self.grain == Grain::Day).then_some(D::Day));
@@ -317,6 +322,14 @@ impl TidyTable {
             }
         }
         Ok(rows)
+    }
+
+    /// One subject for each kind of place or site. A geography with few levels gives one level several roles, and then
+    /// the first has its rows: the one that a request for a place's code gets.
+    fn kinds(&self, estimator: &Estimator<'_>) -> Vec<Dimension> {
+        let mut named = BTreeSet::new();
+        let subjects = self.measure.subjects.iter().copied();
+        subjects.filter(|subject| named.insert(kind_of(*subject, estimator))).collect()
     }
 
     /// The month, or the weeks that end in it and whose days were all measured.
@@ -382,12 +395,7 @@ impl TidyTable {
             (Grain::Day, _) => vec![labels.last().cloned()],
             _ => Vec::new(),
         };
-        row.push(Some(
-            subject
-                .level()
-                .map_or(subject.name(), |level| published.geography().word(level))
-                .to_owned(),
-        ));
+        row.push(Some(kind_of(subject, estimator).to_owned()));
         let ends = 1 + usize::from(self.is_of_flows);
         for (key, code) in answer.by.iter().zip(labels).take(ends) {
             row.extend([

@@ -26,6 +26,8 @@ pub const THRESHOLD: f64 = 300.0;
 pub struct Operator {
     pub releases: Vec<Release>,
     pub sees_some_places_only: bool,
+    /// In place of the built-in one.
+    pub geography: Option<Geography>,
 }
 
 pub struct Release {
@@ -115,7 +117,7 @@ impl Release {
 
 impl Operator {
     pub fn of(releases: impl IntoIterator<Item = Release>) -> Self {
-        Self { releases: releases.into_iter().collect(), sees_some_places_only: false }
+        Self { releases: releases.into_iter().collect(), ..Self::default() }
     }
 
     pub fn all(&self, request: &Request) -> Vec<Estimate> {
@@ -203,7 +205,7 @@ impl Published for Operator {
     }
 
     fn geography(&self) -> &Geography {
-        Geography::built_in()
+        self.geography.as_ref().unwrap_or(Geography::built_in())
     }
 
     fn sees_all_places(&self) -> bool {

@@ -3,8 +3,8 @@
 use publication::dimension::Dimension as D;
 use reference::Geography;
 
-use super::operator::days;
-use crate::{Against, Filter, Request};
+use super::operator::{Operator, Release, days};
+use crate::{Against, Estimator, Filter, Request};
 
 fn parse(query: &str) -> error::Result<Request> {
     let fields = query.split('&').filter_map(|field| field.split_once('='));
@@ -49,5 +49,21 @@ fn a_wrong_request_is_told_its_fault() {
     ] {
         let error = parse(query).unwrap_err();
         assert!(error.what().contains(told), "{query}: {error}");
+    }
+}
+
+#[test]
+fn a_request_without_a_table_is_told_the_cause() {
+    let operator = Operator::of([Release::footfall("2026-10", "1-14", |_, _| 5_000.0)]);
+    for (query, cause) in [
+        ("measure=visits&place=Luton", "`Luton` is no code of a place"),
+        ("measure=visits&place=LU1&period=2026-08", "such as 2026-10"),
+        ("measure=visits&place=LU1&by=dwell", "is not published in this form"),
+        ("measure=visitor_hours&place=LU1", "`footfall` is released without the table"),
+        ("measure=trips&place=LU1", "it comes with the product `trips`"),
+    ] {
+        let answer = Estimator::new(&operator).unwrap().answer(&parse(query).unwrap());
+        let error = answer.err().unwrap().to_string();
+        assert!(error.contains(cause), "{query}: {error}");
     }
 }

@@ -57,7 +57,7 @@ fn residents(districts: &BTreeMap<&'static str, District>) -> Release {
 fn every_reader_gets_all_customers_of_a_place_wherever_those_of_unknown_age_live() {
     for (seed, sees_some_places_only) in (0..20).flat_map(|seed| [(seed, false), (seed, true)]) {
         let districts = districts(seed);
-        let operator = Operator { releases: vec![residents(&districts)], sees_some_places_only };
+        let operator = Operator { sees_some_places_only, ..Operator::of([residents(&districts)]) };
         let customers = |district: &District| district.in_tables + district.without_age;
         let of_area = (D::Area, "LU", districts.values().map(customers).sum());
         let each =
