@@ -27,6 +27,7 @@ use crate::sources::declaration::Declaration;
 use crate::sources::discovery::{FileId, SourceFile};
 use crate::sources::load_options::{Progress, Purpose, Terms};
 use crate::sources::side_files::SideFiles;
+use crate::store::name_dates::dates;
 
 /// One try at a batch; the caller holds the lock of the vault, and has joined it with the list of exclusions.
 #[derive(Clone)]
@@ -136,6 +137,7 @@ impl Attempt<'_> {
         } = self;
         let (period, purpose, is_rereading) =
             (declaration.period, terms.options.purpose, lists.is_rereading);
+        let replaced = declaration.days.filter(|_| declaration.replaces);
         let has_news = !files.is_empty() || lists.history != Lists::of(vault, period, &[]).history;
         let (vault_dir, memory) = (instance.vault_dir(), instance.config.memory);
         disk_space::check(&files, memory, &vault_dir, free(&vault_dir))?;
@@ -189,6 +191,10 @@ impl Attempt<'_> {
             let beside: Vec<FileId> =
                 beside.map(|it| FileId::new(&it.mapping.name, it.bytes_hash())).collect();
             Quarantine::forget_hours(instance, &beside)?;
+            if let Some(days) = replaced.filter(|_| !is_rereading) {
+                files.retain(|file| dates(&file.label).into_iter().all(|day| days.contains(day)));
+                Quarantine::forget_versions(instance, &files)?;
+            }
             if let Err(cause) =
                 Vault::open(instance).and_then(|it| ranges::complete(instance, &it, &[period]))
             {

@@ -1,4 +1,4 @@
-//! Reads loaded days again from their files, after a list of customers or cells was corrected, or many rows came late.
+//! Reads loaded days again from their files, after a list or one of these files was corrected, or many rows came late.
 //!
 //! Guarantee: a day is replaced only from every file that it was read from, with the same bytes and mapping, so it loses
 //! no row that the lists allow. Every known objection applies. A day whose files are gone stays as it is.

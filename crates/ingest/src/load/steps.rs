@@ -57,6 +57,7 @@ mod homes;
 mod lasting_ids;
 mod late_rows;
 mod masts;
+mod new_versions;
 mod outages;
 mod outdated;
 mod persons;

@@ -166,6 +166,28 @@ impl Quarantine {
         Ok(())
     }
 
+    /// Forgets the rows of earlier versions of files that have replaced their days.
+    ///
+    /// # Errors
+    /// A fault when an index cannot be read or written.
+    pub(crate) fn forget_versions(instance: &Instance, files: &[SourceFile]) -> Result<()> {
+        let is_superseded = |waiting: &&WaitingFile| {
+            let mut versions =
+                files.iter().filter(|file| file.is_version_of(&waiting.mapping, &waiting.file));
+            versions.clone().next().is_some()
+                && versions.all(|file| file.bytes_hash() != waiting.hash)
+        };
+        for batch in Self::list(instance)? {
+            let superseded = batch.files.iter().filter(is_superseded);
+            let superseded: Vec<_> =
+                superseded.map(|file| FileId::new(&file.mapping, &file.hash)).collect();
+            if !superseded.is_empty() {
+                batch.forget(instance, &superseded)?;
+            }
+        }
+        Ok(())
+    }
+
     /// Writes the quarantine of a batch, unless it is empty.
     ///
     /// # Errors

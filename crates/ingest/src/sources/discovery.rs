@@ -123,6 +123,15 @@ impl SourceFile {
         }
     }
 
+    /// Whether it is a version of a file that was read before: one of the same mapping, name and dates.
+    pub(crate) fn is_version_of(&self, mapping: &str, label: &str) -> bool {
+        let days = crate::store::name_dates::dates(label);
+        self.mapping.name == mapping
+            && self.label.rsplit('/').next() == label.rsplit('/').next()
+            && !days.is_empty()
+            && days == crate::store::name_dates::dates(&self.label)
+    }
+
     /// The digest of its mapping's settings, without comments. The limit on invalid rows changes no row.
     #[must_use]
     pub fn mapping_digest(&self) -> String {

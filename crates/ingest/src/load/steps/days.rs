@@ -297,6 +297,9 @@ impl Load<'_> {
         self.book.note(doubtful_nights(files.iter().zip(&by_file)));
         self.book.note(super::sites::unstated_minutes(&files, &by_file).into_iter().collect());
         let sealed = if class == Class::Web { intake.visit } else { intake.presence };
+        if let Some(replaced) = sealed.replaced.filter(|_| !self.lists.is_rereading) {
+            self.supersede_versions(class, replaced, &files);
+        }
         self.trace_days(class, sealed, sealer.taken, files.iter().zip(&by_file));
         self.count_rows_of_days(class, sealed, sealer.taken, &by_file);
         self.complete_by_late_rows(class, &files, &by_file)?;

@@ -217,6 +217,33 @@ fn a_spoiled_day_is_right_or_left_out_and_the_right_files_mend_it() {
 }
 
 #[test]
+fn a_corrected_file_takes_its_rows_out_of_the_day_that_its_wrong_clock_put_them_into() {
+    let ((_root, whole), sound) = (new(""), sound());
+    whole.loads(&sound);
+    // Within a month and across its end; before the next day's file, and after it.
+    for (day, comes_late) in [(DAYS[1], false), (DAYS[1], true), (SPOILED, false), (SPOILED, true)]
+    {
+        let ((_root, site), mut shifted) = (new(""), sound.clone());
+        shifted
+            .iter_mut()
+            .filter(|record| record.day == day)
+            .for_each(|record| record.second += 7_200);
+        if comes_late {
+            for other in DAYS.into_iter().filter(|other| *other != day) {
+                site.exports(&shifted, other, DAYS[3]);
+            }
+            site.night_after(DAYS[3]);
+        }
+        site.loads(&shifted);
+        site.exports(&sound, day, DAYS[3]);
+        let report = site.night_after(DAYS[3]);
+        let case = format!("{day} {comes_late}: {:?}", report.steps);
+        assert_eq!((report.exit_code, site.counted()), (0, whole.counted()), "{case}");
+        assert_eq!(ingest::Quarantine::list(&site.instance()).unwrap(), [], "{case}");
+    }
+}
+
+#[test]
 fn files_that_are_rotated_in_the_morning_give_whole_days_a_night_later() {
     let ((_first, whole), (_second, site), mut records) = (new(""), new(""), sound());
     whole.loads(&records);
