@@ -212,7 +212,12 @@ impl Tally {
         let around = |hour: &usize| -> u64 {
             [23, 0, 1].iter().filter_map(|it| self.by_hour.get((hour + it) % 24)).sum()
         };
-        let quietest = (0..24).min_by_key(around);
+        // In a long, even night chance would pick any hour, also one at its edge. Seven hours find its middle.
+        let of_night = |hour: &usize| -> u64 {
+            let weighted = (hour + 21..).zip([1, 2, 3, 4, 3, 2, 1]);
+            weighted.map(|(other, weight)| weight * self.by_hour[other % 24]).sum()
+        };
+        let quietest = (0..24).min_by_key(of_night);
         quietest.filter(|it| all >= least && 16 * around(it) < all)
     }
 

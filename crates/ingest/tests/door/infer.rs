@@ -575,3 +575,16 @@ fn a_ticket_with_a_hash_is_no_comment() {
         assert_eq!(options, expected, "{proposal}");
     }
 }
+
+#[test]
+fn records_of_a_probe_are_events_whatever_their_cell_is_called() {
+    for (cell, line) in
+        [("eci", "cell_id = \"eci\""), ("k7", "TO DECIDE: which column identifies the cell")]
+    {
+        let row = |at| format!("23415000000000{at},2026-10-02T08:3{at}:18.250Z,2560{at},attach");
+        let text = rows(&format!("imsi,event_ts,{cell},procedure"), row);
+        let proposal = propose(&[("probe_20261002.csv", text.as_bytes())]).remove(0);
+        assert_eq!(proposal.class, Some("events"), "{}", proposal.text);
+        assert!(proposal.text.contains(line), "{}", proposal.text);
+    }
+}

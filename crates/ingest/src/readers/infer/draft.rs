@@ -522,6 +522,7 @@ fn missing(column: &str) -> Placeholder {
         ),
         "time" => ("\"…\"", "which column has the time"),
         "subscriber_id" => ("\"…\"", "which column identifies the subscriber"),
+        "host" => ("\"…\"", "which column has the name of the host"),
         _ => ("\"…\"", "which column has this value"),
     };
     Placeholder { constant, question }

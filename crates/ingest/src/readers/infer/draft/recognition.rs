@@ -276,7 +276,10 @@ fn is_lettered_number(value: &str) -> bool {
 /// Whether a column may be of hosts. A probe writes a placeholder or an address where it reads no name.
 fn has_hosts(column: &Profile) -> bool {
     let names = column.values.iter().filter(|value| is_host(value)).count();
-    2 * names > column.values.len() && column.all(|value| !value.contains(' '))
+    // A time such as `2026-10-02T08:34:18.250Z` has a dot and letters too.
+    2 * names > column.values.len()
+        && column.all(|value| !value.contains(' '))
+        && column.instants().is_none()
 }
 
 /// Whether a value may be the name of a host.
