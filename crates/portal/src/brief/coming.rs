@@ -12,7 +12,7 @@ use super::shelf::Shelf;
 #[derive(Serialize)]
 pub struct Coming {
     month: String,
-    /// The first day on which the month's last records can have been loaded.
+    /// The first day on which the nightly run can release the month.
     day: String,
     is_due: bool,
     /// Whether the product grows day by day.
@@ -57,9 +57,10 @@ impl Coming {
             .take(12)
             .map(Period::of)
             .find(is_measured)?;
-        let delivery =
-            i64::from(shelf.visit.portal.service.run().instance.config.run.delivery_days);
-        let day = month.first_day().last_of_month().saturating_add((delivery + 1).days());
+        let nightly = &shelf.visit.portal.service.run().instance.config.run;
+        let delivery = i64::from(nightly.delivery_days);
+        let loaded = month.first_day().last_of_month().saturating_add((delivery + 1).days());
+        let day = loaded.max(nightly.release_day(month).ok()?);
         Some(Self {
             month: month.to_string(),
             day: day.to_string(),

@@ -105,6 +105,7 @@ impl Summary {
     pub fn to_text(&self, page: &Path) -> String {
         let operator = &self.simulated;
         let figures: u64 = self.releases.iter().map(|release| release.cells_released).sum();
+        let people = |key: &str| self.loaded["people"][key].as_u64().unwrap_or(0);
         let mut text = format!(
             "\nSimulated  {} SIMs in {}, {} days of {} (seed {}), in {} s\n\
              Loaded     {} people in October; data/reports says which rows were left out, and why\n\
@@ -117,7 +118,7 @@ impl Summary {
             self.months.join(" and "),
             self.seed,
             self.seconds,
-            thousands(self.loaded["people"]["total"].as_u64().unwrap_or(0)),
+            thousands(people("total").saturating_sub(people("suppressed"))),
             self.releases.len(),
             thousands(figures),
             bound(self.spent.epsilon.unwrap_or(f64::NAN)),

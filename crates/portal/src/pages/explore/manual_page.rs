@@ -16,7 +16,7 @@ const INTRODUCTION: &str = "\
 
 This page says what each figure counts. The portal has the same words under **Definitions**, and [accuracy](accuracy.md) says how near each figure is to the truth.
 
-Figures are of all adults wherever the operator has loaded a census, and else of its adult customers. Each comes with a *range*, which holds the truth about 95 times in 100.
+Figures are of all adults wherever the operator has loaded a census, and else of its adult customers. Each comes with a *range*, which is made to hold the truth 95 times in 100; for some measures, [it holds less often](accuracy.md#on-real-phones) where phones are silent for days.
 A figure that is *not published* belongs to a small group, or would reveal one; it does not mean that nobody was there.
 
 The column *days* says how a period's days make its figure. *Different people* count once however often they came, so their days cannot be added up.
@@ -24,6 +24,7 @@ The column *days* says how a period's days make its figure. *Different people* c
 
 const ENDING: &str = "
 A *territory* is several places whose figures are added up. Whoever goes to a part other than that of their home is a visitor, in each such part.
+The *visits* of a local authority are counted in that way, by its districts. Its different *visitors* are so too if they come from `footfall`; from `catchment`, they are only those who live outside the whole local authority.
 A change is *not clear* if its range includes zero. Each day of the week is compared with the same day of the other period.
 
 [Estimates](estimates.md) has the requests for programs, and the method.
