@@ -52,7 +52,7 @@ fn chi_square(seen: &HashMap<i64, u32>, expected: &[(i64, f64)]) -> (f64, f64) {
 
 #[test]
 fn draws_follow_the_mass_function() {
-    // The last two have products beyond 64 bits, and beyond 128, where big integers decide.
+    // The last two have products beyond 64 bits, and beyond 128, where two fractions decide, or big integers beyond 3σ.
     let long = ((100 << 30) + 1, 1 << 30);
     let wide = ((100 << 80) + 1, 1 << 80);
     let plain = [(1, 30), (1, 3), (1, 1), (2, 1), (100, 1), (625, 9), (1_000_000_007, 500_000)];

@@ -91,6 +91,22 @@ fn exp_minus_fraction(
     Ok(place % 2 == 1)
 }
 
+/// [`exp_minus`] for a product of two fractions in 0..=1, each given by its top and its bottom.
+pub(super) fn exp_minus_product(
+    [[top, bottom], [other_top, other_bottom]]: [[u128; 2]; 2],
+    entropy: &mut dyn Entropy,
+) -> Result<bool, EntropyFailed> {
+    let mut place = 1;
+    // A success at the product over `place` is one at each of its three factors.
+    while uniform(bottom, entropy)? < top
+        && uniform(other_bottom, entropy)? < other_top
+        && (place == 1 || uniform_word(place, entropy)? == 0)
+    {
+        place += 1;
+    }
+    Ok(place % 2 == 1)
+}
+
 /// [`exp_minus`] for fractions beyond 128 bits.
 pub(super) fn exp_minus_wide(
     top: &BigUint,

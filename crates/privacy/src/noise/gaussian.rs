@@ -9,7 +9,7 @@
 use num_bigint::BigUint;
 use num_integer::Roots;
 
-use super::bernoulli::{exp_minus, exp_minus_one, exp_minus_wide, uniform};
+use super::bernoulli::{exp_minus, exp_minus_one, exp_minus_product, exp_minus_wide, uniform};
 use super::entropy::{Entropy, EntropyFailed};
 use super::variance::Variance;
 
@@ -80,6 +80,14 @@ impl DiscreteGaussian {
         });
         if let Some((top, bottom)) = exponent {
             return exp_minus(top, bottom, entropy);
+        }
+        // Most candidates lie within 3σ. The exponent is then twice a product of two fractions, and each fits.
+        let distance = scaled.checked_mul(b).map(|scaled| scaled.abs_diff(a));
+        if let Some(distance) = distance.filter(|distance| *distance <= 2 * a)
+            && let Some(spread) = b.checked_mul(2 * scale * scale)
+        {
+            let half = [[distance, 2 * a], [distance, spread]];
+            return Ok(exp_minus_product(half, entropy)? && exp_minus_product(half, entropy)?);
         }
         let (a, b) = (BigUint::from(a), BigUint::from(b));
         let scaled = BigUint::from(scaled) * &b;
