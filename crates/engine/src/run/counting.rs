@@ -1,7 +1,7 @@
 //! Counts for the executor; products that are released one after another share their passes over the vault.
 //!
 //! Whenever a count is needed, those of later products that can be foreseen are made with it, and wait in memory. A count
-//! that depends on a calibration or on coarse totals is foreseen only once these are drawn.
+//! that depends on a calibration, on coarse totals or on the figures that choose its pools is foreseen only once these are drawn.
 //! Guarantee: a count that waited is used once, and only for the same plan, key, constants and state of the vault. So each
 //! product is admitted, charged and drawn as if it were alone. What is foreseen follows from policy, ledger and declared days.
 
@@ -29,7 +29,7 @@ use vault::workers::Workers;
 use vault::{Snapshot, Vault};
 
 use super::weighers::Weighers;
-use super::{Run, allocation, incident};
+use super::{Run, allocation, incident, pool_basis};
 
 /// Hears how many people a pass has read, and how many there are.
 pub type Progress<'own> = &'own (dyn Fn(u64, u64) + Sync);
@@ -244,8 +244,14 @@ impl Counter<'_> {
             if first == Counting::Thinning && !is_served && run.policy.approval == Approval::None {
                 outlook = Outlook::Unknown;
             }
+            let is_pending = |product: &str| {
+                let mut before = later.iter().take_while(|(name, _)| paid.subject != name.as_str());
+                own.subject == product || before.any(|(name, _)| name == product)
+            };
+            let will_change = pool_basis::awaited_by(run.policy, &paid).is_some_and(is_pending);
             let plan = paid.coarse_totals().unwrap_or(paid);
             let cells = match (outlook, first) {
+                _ if will_change => None,
                 _ if !Counting::needs_constants(&plan) => Some(UNWEIGHTED),
                 (Outlook::Drawn(own), _) | (Outlook::Published, own @ Counting::Cells(_)) => {
                     Some(own)

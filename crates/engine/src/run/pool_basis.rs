@@ -2,7 +2,7 @@
 
 use error::Result;
 use ledger::History;
-use planning::plan::Family;
+use planning::plan::{Family, PrivatePlan};
 use planning::policy::{Approval, Policy, PoolBasis};
 use publication::Period;
 use publication::pools::ReleasePools;
@@ -61,4 +61,16 @@ pub fn pool_basis(
         footfall => footfall,
     };
     Ok(Some(basis))
+}
+
+/// The product whose release of the same month would change the pools or the paired sites of a `plan` that is made now.
+pub fn awaited_by(policy: &Policy, plan: &PrivatePlan) -> Option<&'static str> {
+    if policy.approval != Approval::None {
+        return None;
+    }
+    if plan.families.iter().any(Family::pairs_sites) {
+        return Some("web_audience");
+    }
+    let has_pools = plan.marginals().any(|(_, table)| plan.pools_of(table).is_some());
+    (has_pools && plan.codes.pools().basis.is_none()).then_some("footfall")
 }

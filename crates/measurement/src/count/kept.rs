@@ -56,8 +56,9 @@ pub struct Waiting {
     longest: usize,
 }
 
-/// 4,096 rows or 512 people: their lists stay in the nearest caches while one family after another reads them.
-const WAITING_MOST: (usize, usize) = (4_096, 512);
+/// 32,768 rows or 4,096 people. Other plans push a table's counters out of the caches, so each visit to them should add
+/// many people; and these lists still stay there while one family after another reads them.
+const WAITING_MOST: (usize, usize) = (32_768, 4_096);
 
 impl Waiting {
     /// Adds a person with all their rows.
@@ -137,7 +138,11 @@ impl Gatherer {
     }
 
     /// Moves each row that was found to the cell that `moved` gives for its owner and its cell, or drops it.
-    pub fn move_found(&mut self, waiting: &Waiting, moved: impl Fn(usize, u64) -> Option<u64>) {
+    pub fn move_found(
+        &mut self,
+        waiting: &Waiting,
+        mut moved: impl FnMut(usize, u64) -> Option<u64>,
+    ) {
         for at in 0..std::mem::take(&mut self.rows_found) {
             let (row, cell) = self.found[at];
             if let Some(cell) = moved(waiting.owners[row].owner(), cell) {

@@ -40,16 +40,25 @@ impl PooledCells {
         })
     }
 
-    /// The table's cell for a cell of its rows; `attribute` gives the person's position on the list of an attribute.
-    #[inline]
-    pub fn cell(&self, of_rows: u64, attribute: impl Fn(usize) -> u64) -> Option<u64> {
-        let (pair, places) =
-            (usize::try_from(of_rows / self.cells_of_slot).ok()?, self.pools.places().len());
-        let (near, far) = match self.home {
-            Some(home) => (pair, usize::try_from(attribute(home)).ok()?),
-            None => (pair.checked_div(places)?, pair % places),
-        };
-        let slot = self.pools.counted_in(*self.near_places.get(near)?, far)?;
-        Some(u64::try_from(slot).ok()? * self.cells_of_slot + of_rows % self.cells_of_slot)
+    /// A function from an owner and a cell of the rows to the table's cell. `positions` has each owner's position on the list
+    /// of each attribute.
+    pub fn mover(&self, positions: &[Vec<u64>]) -> impl FnMut(usize, u64) -> Option<u64> {
+        // People go the same ways again and again, and the slot of a pair is public. So the latest are remembered.
+        let mut recent = [([usize::MAX; 2], None); 256];
+        move |owner, of_rows| {
+            let (pair, places) =
+                (usize::try_from(of_rows / self.cells_of_slot).ok()?, self.pools.places().len());
+            let ends @ [near, far] = match self.home {
+                Some(home) => [pair, usize::try_from(positions[home][owner]).ok()?],
+                None => [pair.checked_div(places)?, pair % places],
+            };
+            let (known_ends, slot) = &mut recent[near.wrapping_mul(37).wrapping_add(far) % 256];
+            if *known_ends != ends {
+                *slot =
+                    self.near_places.get(near).and_then(|near| self.pools.counted_in(*near, far));
+                *known_ends = ends;
+            }
+            Some(u64::try_from((*slot)?).ok()? * self.cells_of_slot + of_rows % self.cells_of_slot)
+        }
     }
 }

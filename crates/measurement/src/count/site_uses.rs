@@ -92,14 +92,11 @@ pub fn site_numbers(uses: &[SiteUse], listed: usize, numbers: &mut Vec<u64>) {
     let mut further = Records::default();
     for &SiteUse { site, rows, .. } in uses {
         let rows = u64::from(rows);
-        further = further.and(match Records::of_row(site.into(), listed) {
-            Some(each) => {
-                Records { readable: rows * each.readable, unreadable: rows * each.unreadable }
-            }
-            None => {
-                numbers.push(site.into());
-                Records { readable: rows - 1, unreadable: 0 }
-            }
+        further = further.and(if let Some(each) = Records::of_row(site.into(), listed) {
+            Records { readable: rows * each.readable, unreadable: rows * each.unreadable }
+        } else {
+            numbers.push(site.into());
+            Records { readable: rows - 1, unreadable: 0 }
         });
     }
     numbers.extend(further.numbers().map(u64::from));

@@ -179,6 +179,9 @@ pub fn people_of(
     Ok(Some(first..last.saturating_add(1)))
 }
 
+/// 16 ordinals fill a line of the cache.
+const RUN: usize = 16;
+
 /// Reads the rows of one table in step with the blocks of people.
 pub struct RowCursor<'file> {
     batches: Batches<'file>,
@@ -203,8 +206,14 @@ impl<'file> RowCursor<'file> {
     ) -> Result<()> {
         while let Some((batch, at)) = self.next()? {
             let people = column::<UInt32Type>(&batch, "person")?;
-            let begin = at + people[at..].partition_point(|&it| it < wanted.start);
-            let end = begin + people[begin..].partition_point(|&it| it < wanted.end);
+            // The batch has left the caches since the last block, so a binary search would wait at every step.
+            let first_from = |person: u32, from: usize| {
+                let runs = people[from..].chunks_exact(RUN).take_while(|run| run[RUN - 1] < person);
+                let from = from + RUN * runs.count();
+                from + people[from..].iter().take_while(|earlier| **earlier < person).count()
+            };
+            let begin = first_from(wanted.start, at);
+            let end = first_from(wanted.end, begin);
             each(&batch, begin..end).map_err(|cause| stopped(&cause.what()))?;
             if end < people.len() {
                 self.batch = Some((batch, end));

@@ -278,9 +278,7 @@ impl Tally {
             let how = (&family.rows, &family.measures[..], weighting);
             room.gatherer.find(waiting, &family.rows);
             if let Some(pooled) = &family.pooled {
-                room.gatherer.move_found(waiting, |owner, cell| {
-                    pooled.cell(cell, |attribute| self.positions[attribute][owner])
-                });
+                room.gatherer.move_found(waiting, pooled.mover(&self.positions));
             }
             room.gatherer.gather(waiting, how, family.headcount, &mut room.kept);
             if let Some(edges) = family.marginals.iter().find_map(MarginalSpec::edges_of_lengths) {

@@ -36,6 +36,9 @@ fn built_in(selection: Selection) -> SiteList {
     sites.clone()
 }
 
+/// The list that was parsed last, with the digest of its file.
+static LAST_PARSED: std::sync::Mutex<Option<(String, SiteList)>> = std::sync::Mutex::new(None);
+
 impl Vault {
     /// Whether later months would be loaded with the sites and hosts of an earlier program.
     #[doc(hidden)]
@@ -77,8 +80,15 @@ impl Vault {
                 abroad: self.manifest.web.abroad.clone(),
             }));
         };
-        let list = SiteList::from_csv(&self.list_text(sites)?);
-        list.map_err(|cause| damaged(&self.folder.join(&sites.file), &cause.to_string()))
+        // A release takes a hundred snapshots. The file is checked for each, but a copy of the list spares parsing it.
+        let text = self.list_text(sites)?;
+        let mut last = LAST_PARSED.lock().unwrap_or_else(std::sync::PoisonError::into_inner);
+        if let Some((_, list)) = last.as_ref().filter(|(hash, _)| *hash == sites.hash) {
+            return Ok(list.clone());
+        }
+        let list = SiteList::from_csv(&text)
+            .map_err(|cause| damaged(&self.folder.join(&sites.file), &cause.to_string()))?;
+        Ok(last.insert((sites.hash.clone(), list)).1.clone())
     }
 
     /// This program's built-in list, as judged for the operator's country.
