@@ -42,10 +42,8 @@ impl Estimator<'_> {
                 "no release that you may see has `{name}` for {}",
                 request.when
             ))
-            .remedy(format!(
-                "ask for another period, such as {}; this one is not released, or was withdrawn",
-                newest.release.period
-            )));
+            .allowed(format!("a period that is released, such as {}", newest.release.period))
+            .remedy("ask for another period; this one is not released yet, or was withdrawn"));
         }
         let product = measure.counted().readings.first().map_or("", |reading| reading.product);
         let remedy = if self.published.releases(product).is_empty() {

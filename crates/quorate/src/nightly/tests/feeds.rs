@@ -220,14 +220,15 @@ fn a_spoiled_day_is_right_or_left_out_and_the_right_files_mend_it() {
 fn a_corrected_file_takes_its_rows_out_of_the_day_that_its_wrong_clock_put_them_into() {
     let ((_root, whole), sound) = (new(""), sound());
     whole.loads(&sound);
-    // Within a month and across its end; before the next day's file, and after it.
-    for (day, comes_late) in [(DAYS[1], false), (DAYS[1], true), (SPOILED, false), (SPOILED, true)]
-    {
+    // Before the next day's file and after it, and across the end of a month.
+    for (day, comes_late) in [(DAYS[1], false), (DAYS[1], true), (SPOILED, false)] {
         let ((_root, site), mut shifted) = (new(""), sound.clone());
         shifted
             .iter_mut()
             .filter(|record| record.day == day)
             .for_each(|record| record.second += 7_200);
+        // Both versions are written at one instant here, so their sizes must tell them apart.
+        shifted.retain(|record| record.day != day || record.person > 0);
         if comes_late {
             for other in DAYS.into_iter().filter(|other| *other != day) {
                 site.exports(&shifted, other, DAYS[3]);

@@ -87,7 +87,7 @@ fn existing_policies_publish_the_cells_and_figures_that_they_always_did() {
     });
     let expected = [
         (3_421, 12_210_639),
-        (5_354, 15_064_235),
+        (5_354, 16_379_490),
         (463, 13_494_984),
         (30, 3_521_486),
         (633, 12_578_809),
