@@ -221,12 +221,13 @@ fn a_corrected_file_takes_its_rows_out_of_the_day_that_its_wrong_clock_put_them_
     let ((_root, whole), sound) = (new(""), sound());
     whole.loads(&sound);
     // Before the next day's file and after it, and across the end of a month.
-    for (day, comes_late) in [(DAYS[1], false), (DAYS[1], true), (SPOILED, false)] {
+    for (day, comes_late) in [(DAYS[1], false), (DAYS[1], true), (SPOILED, false), (SPOILED, true)]
+    {
         let ((_root, site), mut shifted) = (new(""), sound.clone());
         shifted
             .iter_mut()
             .filter(|record| record.day == day)
-            .for_each(|record| record.second += 7_200);
+            .for_each(|record| record.second += 3_600);
         // Both versions are written at one instant here, so their sizes must tell them apart.
         shifted.retain(|record| record.day != day || record.person > 0);
         if comes_late {
