@@ -31,7 +31,7 @@ fn draw_figures(row: &mut Row, random: &mut fastrand::Rng) {
     row.sums = Measure::ALL.iter().map(|_| figure()).collect();
 }
 
-/// All tables of a plan with random figures. Of places and of long lists it has only the first two and the last two.
+/// All tables of a plan with random figures. Of places and of long lists it has only the first two, the last two and one of a reader's.
 fn sheet(plan: &PrivatePlan, random: &mut fastrand::Rng) -> Sheet {
     let mut sheet =
         Sheet::from_csv(b"level,people,people_lo,people_hi,status\ntotal,1,1,1,A\n").unwrap();
@@ -49,7 +49,10 @@ fn sheet(plan: &PrivatePlan, random: &mut fastrand::Rng) -> Sheet {
             if !by.contains(key) {
                 labels = vec![ALL];
             } else if labels.len() > if key.level().is_some() { 4 } else { 31 } {
-                labels.drain(2..labels.len() - 2);
+                let (count, reader) = (labels.len(), sight_of("ZE"));
+                let own = labels.iter().copied().find(|label| reader.is_own(*key, label));
+                labels.drain(2..count - 2);
+                labels.extend(own.filter(|label| !labels.contains(label)));
             }
             cells = cells
                 .iter()

@@ -36,5 +36,5 @@ fn footfall(visitors: u32) -> (u64, u64) {
 #[test]
 fn a_headcount_reads_one_person_and_never_reaches_the_gate() {
     assert_eq!(footfall(49), (49, 784));
-    assert_eq!(footfall(2_000), (2_000, 32_000), "those who are counted later inherit no days");
+    assert_eq!(footfall(9_000), (9_000, 144_000), "those who are counted later inherit no days");
 }

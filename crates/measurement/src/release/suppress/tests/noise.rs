@@ -173,7 +173,10 @@ fn no_small_group_is_estimated_with_less_noise_than_the_floor() {
     let worlds = ["WN", "HX", "BL", "LU", "HS"].map(|area| {
         [FIXED, FIXED.map(|it| 2 * it), ALLOCATED].map(|it| (area, World::new(&[area], it, 1)))
     });
-    for (area, world) in worlds.into_iter().flatten() {
+    // In these, the first choice of cells leaves a sum too precise, and only the review finds that.
+    let reviewed = [("ZE", FIXED, 2), ("LU", FIXED.map(|sigma| 3 * sigma / 2), 0)]
+        .map(|(area, sigmas, seed)| (area, World::new(&[area], sigmas, seed)));
+    for (area, world) in worlds.into_iter().flatten().chain(reviewed) {
         let (shown, printed) = world.released(Subtraction::RangeOrNoise);
         let least = world.least_of_small(&shown);
         assert!(printed.is_none_or(|it| it >= 50.0), "{area}: {printed:?} is printed");
