@@ -27,7 +27,7 @@ pub struct Restore {
     /// The key folder: the instance's own, or one that `quorate keys restore` made.
     #[arg(long, value_name = "FOLDER")]
     keys: PathBuf,
-    /// Confirm that the key folder has the last anchor that the instance wrote; exactly the later charges count as spent.
+    /// Confirm that the key folder has the last anchor that the instance wrote; the later charges count as spent.
     #[arg(long, group = "way")]
     anchor_is_newest: bool,
     /// Count the whole budget of every month up to now as spent; needed if the anchor is lost or may be an older copy.

@@ -59,24 +59,34 @@ impl Load<'_> {
     }
 }
 
-/// Records each of `versions` in place of its earlier ones as a source of the `kept` days; returns the days that this changed.
+/// Records `versions` in place of their earlier ones as sources of the `kept` days; returns the days that this changed.
+///
+/// Several probes may write files of one name into folders of their own. So a file that comes again unchanged stays, and
+/// any other gives way to all files of its name: a day takes only its own rows from them.
 fn hand_over(sources: &mut DaySources, kept: DaySet, versions: &[&SourceFile]) -> DaySet {
-    let mut changed = 0;
-    for file in versions {
-        let (origin, mapping_digest) = (file.origin(), file.mapping_digest());
-        let mut days = 0;
-        for earlier in &mut sources.files {
-            let differs =
-                earlier.origin.hash != origin.hash || earlier.mapping_digest != mapping_digest;
-            if differs && file.is_version_of(&earlier.origin.mapping, &earlier.origin.label) {
-                days |= earlier.days & kept;
-                earlier.days &= !kept;
-            }
+    let mut successors = Vec::new();
+    for earlier in sources.files.iter_mut().filter(|earlier| earlier.days & kept != 0) {
+        let of_same_name = versions
+            .iter()
+            .filter(|file| file.is_version_of(&earlier.origin.mapping, &earlier.origin.label));
+        let recorded = of_same_name.map(|file| DayFile {
+            origin: file.origin(),
+            mapping_digest: file.mapping_digest(),
+            bytes: file.bytes,
+            days: earlier.days & kept,
+        });
+        let recorded: Vec<DayFile> = recorded.collect();
+        let is_unchanged = |file: &DayFile| {
+            file.origin.hash == earlier.origin.hash && file.mapping_digest == earlier.mapping_digest
+        };
+        if !recorded.is_empty() && !recorded.iter().any(is_unchanged) {
+            earlier.days &= !kept;
+            successors.extend(recorded);
         }
-        if days != 0 {
-            sources.add_file(DayFile { origin, mapping_digest, bytes: file.bytes, days });
-        }
-        changed |= days;
+    }
+    let changed = successors.iter().fold(0, |days, file| days | file.days);
+    for file in successors {
+        sources.add_file(file);
     }
     sources.files.retain(|file| file.days != 0);
     changed

@@ -246,6 +246,47 @@ fn a_corrected_file_takes_its_rows_out_of_the_day_that_its_wrong_clock_put_them_
 }
 
 #[test]
+fn a_correction_takes_no_rows_from_the_next_day_where_two_probes_name_their_files_alike() {
+    let ((_first, whole), (_second, site), mut records) = (new(""), new(""), sound());
+    whole.loads(&records);
+    site.edit("mapping/events.toml", "files = [", "files = [\"events/*/*.csv\", ");
+    // The files of one day have the first half hour of the next.
+    for record in records.iter_mut().filter(|record| record.day == DAYS[2] && record.second < 1_800)
+    {
+        record.file = DAYS[1];
+    }
+    let export_by_probe = |records: &[Record]| {
+        site.exports(records, DAYS[1], DAYS[3]);
+        let file = site.0.join(format!("incoming/{0}/events/{0}.csv", DAYS[1]));
+        let text = fs::read_to_string(&file).unwrap();
+        let (header, rows) = text.split_once('\n').unwrap();
+        for (probe, is_of_bl9) in [("east", true), ("west", false)] {
+            let rows = rows.split_inclusive('\n').filter(|row| row.contains(",BL9,") == is_of_bl9);
+            let part = file.with_file_name(probe).join(file.file_name().unwrap());
+            fs::create_dir_all(part.parent().unwrap()).unwrap();
+            fs::write(&part, format!("{header}\n{}", rows.collect::<String>())).unwrap();
+            site::touch(&part, night_of(DAYS[3].tomorrow().unwrap()).0);
+        }
+        fs::remove_file(file).unwrap();
+    };
+    for day in [DAYS[0], DAYS[2], DAYS[3]] {
+        site.exports(&records, day, DAYS[3]);
+    }
+    let incomplete: Vec<Record> =
+        records.iter().copied().filter(|record| record.person > 0).collect();
+    export_by_probe(&incomplete);
+    site.night_after(DAYS[3]);
+    export_by_probe(&records);
+    let replace = Some(DAYS[1].to_string().parse().unwrap());
+    let options = ingest::IngestOptions { replace, ..ingest::IngestOptions::default() };
+    let (folder, clock) =
+        (site.0.join(format!("incoming/{}", DAYS[1])), night_of(DAYS[3].tomorrow().unwrap()));
+    ingest::ingest(&site.instance(), &[folder], &options, &clock, &mut |_| ()).unwrap();
+    let report = site.night_after(DAYS[3]);
+    assert_eq!(site.counted(), whole.counted(), "{:?}", report.steps);
+}
+
+#[test]
 fn files_that_are_rotated_in_the_morning_give_whole_days_a_night_later() {
     let ((_first, whole), (_second, site), mut records) = (new(""), new(""), sound());
     whole.loads(&records);
