@@ -21,8 +21,8 @@ use crate::published::{Cell, Table, hides_only_small_cells};
 /// The hour at which nearly everybody is at home; the night's part of the day is counted at it too.
 const NIGHT_HOUR: u8 = 3;
 
-/// The people of each place, day or kind of day, and time.
-type Instants<'label> = BTreeMap<[&'label str; 3], f64>;
+/// The cell of each place, day or kind of day, and time.
+type Instants<'cell> = BTreeMap<[&'cell str; 3], &'cell Cell>;
 
 /// The hour of the clock at which a label of an hour or a part of the day is counted.
 pub(crate) fn hour_of(label: &str) -> Option<u8> {
@@ -60,15 +60,14 @@ pub fn note_gains(origin: &Origin<'_>, table: &dyn Table, cells: &mut [Cell]) ->
     let selection = [(origin.keys[place], &places[..]), (origin.keys[time], &times[..])];
     let around = table.cells(origin.column, &selection)?;
 
-    let key_of = |cell| -> [&str; 3] { labels_at(cell, [place, day, time]) };
-    // A hidden cell has no weight of its own.
-    let weight = around.iter().filter_map(|cell| cell.weight).fold(1.0, f64::max);
-    let instants: Instants<'_> = around
-        .iter()
-        .filter_map(|cell| Some((key_of(cell), people_of(origin, cell, weight)?)))
-        .collect();
+    let instants: Instants<'_> =
+        around.iter().map(|cell| (labels_at(cell, [place, day, time]), cell)).collect();
     let gain = |[place, day, time]: [&str; 3]| {
-        Some(instants.get(&[place, day, time])? - instants.get(&[place, day, night])?)
+        let (later, at_night) =
+            (instants.get(&[place, day, time])?, instants.get(&[place, day, night])?);
+        // A hidden cell has no weight. It takes that of the other, which is the same whatever else was asked for.
+        let weight = later.weight.or(at_night.weight).unwrap_or(1.0);
+        Some(people_of(origin, later, weight)? - people_of(origin, at_night, weight)?)
     };
     let week = origin.release.week().unwrap_or_default();
     // A date is like those of its part of the week, and an average day like itself alone.

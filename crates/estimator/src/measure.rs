@@ -65,6 +65,8 @@ pub(crate) struct Counted {
     pub also_adds_over: &'static [Dimension],
     /// The people on whom an index rests, the best first.
     pub index_bases: &'static [&'static Measure],
+    /// The measure whose rise on a date gives the size of a crowd.
+    pub sizes_crowds_by: Option<&'static Measure>,
     pub residents: Residents,
 }
 
@@ -182,6 +184,7 @@ const DIFFERENT: Counted = Counted {
     parts: &[],
     also_adds_over: &[],
     index_bases: &[],
+    sizes_crowds_by: None,
     residents: Residents::NotToldApart,
 };
 const ADDED: Counted = Counted { over_days: OverDays::Sum, ..DIFFERENT };
@@ -216,6 +219,7 @@ measures! {
     => Counted Counted {
         readings: &[read("present_population", AVERAGE_DAY), read("daily_presence", PEOPLE_COLUMN)],
         also_adds_over: &[D::PresentIn, D::PresentLad],
+        sizes_crowds_by: Some(&VISITS),
         ..DAILY
     };
 
@@ -457,6 +461,7 @@ impl Measure {
                         .iter()
                         .copied()
                         .chain(scaled_to)
+                        .chain(counted.sizes_crowds_by)
                         .flat_map::<Vec<_>, _>(read_by),
                 );
             }

@@ -11,7 +11,7 @@ use publication::dimension::Dimension;
 use serde::Serialize;
 
 pub use self::fields::far_end_of;
-use crate::measure::{Formula, Measure, OverDays};
+use crate::measure::{Formula, Measure, OverDays, RESIDENTS};
 use crate::published::Basis;
 
 /// A measure of some places or sites in a period.
@@ -165,6 +165,18 @@ impl Request {
         request.filters.retain(|filter| !is_dropped(filter.key));
         request.by.retain(|key| !is_dropped(*key));
         request
+    }
+
+    /// The products that its figures may come from. A reader of just these gets the figures of a reader of all.
+    #[must_use]
+    pub fn products(&self) -> Vec<&'static str> {
+        let mut products = self.measure.products();
+        if self.form == Form::PerResident {
+            products.extend(RESIDENTS.products());
+            products.sort_unstable();
+            products.dedup();
+        }
+        products
     }
 
     /// The keys of its breakdowns and filters.

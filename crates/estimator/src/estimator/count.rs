@@ -110,6 +110,7 @@ impl<'published> Estimator<'published> {
         let filters = filters_in(request, layout);
         let Some(division) = Division::of(request, layout) else {
             let mut cells = self.read(layout, &filters, request.measure.unit)?;
+            releases.extend(self.add_silent_crowds(request, layout, &mut cells)?);
             self.add_residents_without_age(layout, &mut cells);
             return Ok(cells);
         };
@@ -171,7 +172,6 @@ impl<'published> Estimator<'published> {
         };
         let mut estimates: Vec<Estimate> = cells.into_iter().map(estimate).collect();
         self.take_out_crowds_next_door(layout, column, &mut estimates)?;
-        self.add_silent_crowds(layout, &mut estimates)?;
         Ok(estimates)
     }
 

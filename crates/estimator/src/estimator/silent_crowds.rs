@@ -13,13 +13,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use error::Result;
 use jiff::civil::Date;
 use publication::dimension::Dimension;
-use publication::{Ratio, View, first_days};
+use publication::{Manifest, Ratio, View, first_days};
 
 use super::crowds_next_door::Turnout;
 use super::{Estimator, Layout};
 use crate::daytime::hour_of;
 use crate::estimate::Estimate;
-use crate::measure::VISITS;
 use crate::published::Basis;
 use crate::quantity::{Quantity, Source};
 use crate::request::{Request, When};
@@ -33,21 +32,30 @@ const LONG_HOURS: u8 = 4;
 /// The turnouts of one place, by the hour of their instant and by date.
 type Instants = BTreeMap<u8, BTreeMap<Date, Turnout>>;
 
-impl Estimator<'_> {
-    /// Raises the cells of present people by place, date and time, and leaves any other table as it is.
+/// How many more customers than usual visited a place on a date.
+struct Rise<'published> {
+    customers: f64,
+    footfall: &'published Manifest,
+}
+
+impl<'published> Estimator<'published> {
+    /// Raises the cells of present people by place, date and time, and leaves any other table as it is. Returns the
+    /// release of footfall if that had a say in any of them.
     pub(super) fn add_silent_crowds(
         &self,
+        request: &Request,
         layout: &Layout<'_>,
         cells: &mut [Estimate],
-    ) -> Result<()> {
+    ) -> Result<Option<&'published Manifest>> {
         let &[key, Dimension::Day, Dimension::Daypart | Dimension::Hour] = layout.keys() else {
-            return Ok(());
+            return Ok(None);
         };
         let Some(inference) =
             layout.release.inference.as_ref().filter(|inference| inference.view == View::Present)
         else {
-            return Ok(());
+            return Ok(None);
         };
+        let mut footfall = None;
         let unseen = inference.density().map_or(UNSEEN_UNKNOWN, |density| density.unseen.min(0.7));
         let (chosen, instants) = (&self.model.chosen, self.read_instants(layout, cells)?);
         for Estimate { labels, quantity, .. } in cells {
@@ -85,9 +93,9 @@ impl Estimator<'_> {
             let constant = longness * chosen.long_crowd + (1.0 - longness) * chosen.short_crowd;
             let mut gain = 1.0 + constant * unseen / (1.0 - unseen);
             let mut error = chosen.crowd_by_length;
-            let by_footfall = self
-                .rise_of_footfall(key, &labels[0], date)?
-                .map(|rise| rise / (1.0 - chosen.crowd_lost) / peak);
+            let rise = self.rise_of_footfall(request, key, &labels[0], date)?;
+            footfall = footfall.or(rise.as_ref().map(|rise| rise.footfall));
+            let by_footfall = rise.map(|rise| rise.customers / (1.0 - chosen.crowd_lost) / peak);
             if by_footfall.is_some_and(|measured| measured < 1.0) {
                 continue;
             }
@@ -111,7 +119,7 @@ impl Estimator<'_> {
             );
             *quantity = quantity.combine(&whole, |people, whole| people * whole);
         }
-        Ok(())
+        Ok(footfall)
     }
 
     /// The customers at all instants of the places of some cells.
@@ -158,9 +166,16 @@ impl Estimator<'_> {
         turnouts
     }
 
-    /// How many more customers than usual visited a place on a date, if the reader may know.
-    fn rise_of_footfall(&self, key: Dimension, place: &str, date: Date) -> Result<Option<f64>> {
-        let mut request = Request::new(&VISITS).during(When::Days(vec![date])).only(key, [place]);
+    /// None unless the reader may know it.
+    fn rise_of_footfall(
+        &self,
+        of_present: &Request,
+        key: Dimension,
+        place: &str,
+        date: Date,
+    ) -> Result<Option<Rise<'published>>> {
+        let Some(visits) = of_present.measure.counted().sizes_crowds_by else { return Ok(None) };
+        let mut request = Request::new(visits).during(When::Days(vec![date])).only(key, [place]);
         request.basis = Basis::Customers;
         let layouts = self.choose(&request, None)?;
         let Some(layout) = layouts.iter().find(|layout| layout.keys() == [key, Dimension::Day])
@@ -168,6 +183,7 @@ impl Estimator<'_> {
             return Ok(None);
         };
         let turnouts = self.read_turnouts(layout, layout.reading.column, &[place])?;
-        Ok(turnouts.get(place).and_then(|dates| dates.get(&date)).map(Turnout::excess))
+        let turnout = turnouts.get(place).and_then(|dates| dates.get(&date));
+        Ok(turnout.map(|turnout| Rise { customers: turnout.excess(), footfall: layout.release }))
     }
 }

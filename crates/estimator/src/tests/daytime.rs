@@ -1,6 +1,5 @@
 //! People present by day, of whom a place's gain since the night is corrected.
 
-use publication::View;
 use publication::dimension::Dimension as D;
 
 use super::operator::{Operator, Release, days};
@@ -19,10 +18,7 @@ fn counted(place: &str, is_night: bool) -> f64 {
 }
 
 fn of_instants(product: &str) -> Release {
-    let mut release = Release::new(product, "2026-10", "5-9");
-    release.manifest.method = serde_json::from_str("4").unwrap();
-    release.manifest.inference.as_mut().unwrap().view = View::Present;
-    release
+    Release::of_instants(product, "2026-10", "5-9")
 }
 
 fn values(estimates: &[Estimate]) -> [f64; 3] {

@@ -1,14 +1,16 @@
 //! One thing has one number, however it is asked for.
 
+use std::collections::BTreeSet;
+
 use publication::dimension::bands::{ACTIVITIES, PURPOSES};
 use publication::dimension::{DAY_TYPES, Dimension as D};
 use reference::AgeBand;
 
 use super::operator::{DISTRICTS, Operator, Release, days};
 use crate::measure::{self, DAILY_VISITORS, PEOPLE, VISITORS, VISITS};
-use crate::{Against, Basis, Estimate, Estimator, Form, Request, When};
+use crate::{Against, Basis, Estimate, Estimator, Form, Request, When, measured_days};
 
-/// Two months of four products, with cells of all sizes; about a tenth of them are hidden.
+/// Two months of six products, with cells of all sizes; about a tenth of them are hidden.
 pub fn generated(seed: u64) -> Operator {
     let rng = std::cell::RefCell::new(fastrand::Rng::with_seed(seed));
     let draw = |most: f64| (most * rng.borrow_mut().f64().powi(2)).round();
@@ -21,6 +23,12 @@ pub fn generated(seed: u64) -> Operator {
             .with(&[sites], &[], |_| 150_000.0)
             .with(&[sites, (D::AgeBand, &ages)], &[], |_| draw(20_000.0));
         web.manifest.cells_withdrawn = seed % 2;
+        let mut series = Release::of_instants("daily_presence", period, "1-14");
+        series.weight_of = |row| Some(1.0 + row[0].strip_prefix("LU")?.parse::<f64>().ok()? / 2.0);
+        let dates: Vec<String> =
+            measured_days(&series.manifest).iter().map(ToString::to_string).collect();
+        let dates: Vec<&str> = dates.iter().map(String::as_str).collect();
+        let instants = [places, (D::Day, &dates[..]), (D::Daypart, &["00-06", "10-16"][..])];
         [
             Release::footfall(period, "1-14", |_, _| draw(20_000.0)),
             Release::new("visitors", period, "1-14").with(&[places], &["rows"], |_| 90_000.0).with(
@@ -34,6 +42,15 @@ pub fn generated(seed: u64) -> Operator {
                 |row| if row[0] == row[1] { 30_000.0 } else { draw(9_000.0) },
             ),
             web,
+            Release::new("residents", period, "1-14").with(
+                &[(D::District, &DISTRICTS)],
+                &[],
+                |_| 40_000.0,
+            ),
+            // Many a night is hidden, and many a day looks like a crowd.
+            series.with(&instants, &[], |row| {
+                draw(if row[2] == "00-06" { 1_500.0 } else { 6_000.0 })
+            }),
         ]
     };
     Operator::of(["2026-09", "2026-10"].into_iter().flat_map(month))
@@ -47,8 +64,8 @@ pub fn lists(operator: &Operator) -> Vec<Request> {
             let mut keys = layout.keys().to_vec();
             keys.sort_by_key(|key| !measure.subjects.contains(key));
             let request = keys.into_iter().fold(Request::new(measure), Request::by);
-            let forms =
-                [Form::Count, Form::Share, Form::Index].map(|form| request.clone().in_form(form));
+            let forms = [Form::Count, Form::Share, Form::Index, Form::PerResident]
+                .map(|form| request.clone().in_form(form));
             let all = forms.into_iter().chain([request.against(Against::Before)]);
             requests.extend(all.filter(|request| {
                 estimator.estimate(request).is_ok_and(|answer| answer.is_some())
@@ -101,6 +118,37 @@ fn a_figure_is_the_same_alone_and_in_a_list() {
         }
     }
     assert!(compared > 200, "{compared}");
+}
+
+/// The portal reads all products, but the route, the command and SQL only those that a request names.
+#[test]
+fn a_figure_is_the_same_from_the_products_that_its_request_names_as_from_all() {
+    let (of_all, mut from_two_products) = (generated(6), BTreeSet::new());
+    for request in lists(&of_all) {
+        let (mut of_named, named) = (generated(6), request.products());
+        of_named.releases.retain(|release| named.contains(&release.manifest.product.as_str()));
+        let [all, named] = [&of_all, &of_named].map(|operator| {
+            let answer = Estimator::new(operator).unwrap().answer(&request).unwrap();
+            if answer.releases.iter().any(|other| other.product != answer.releases[0].product) {
+                from_two_products.insert(request.measure.name);
+            }
+            answer.estimates.iter().map(stated).collect::<Vec<_>>()
+        });
+        assert!(all == named, "{} by {:?} as {:?}", request.measure.name, request.by, request.form);
+    }
+    assert!(from_two_products.contains("present") && from_two_products.contains("visits"));
+}
+
+#[test]
+fn a_hidden_night_is_weighed_alike_whichever_places_are_asked_for() {
+    let operator = generated(7);
+    let list = Request::new(&measure::PRESENT).by(D::PresentIn).by(D::Day).by(D::Daypart);
+    let of_all = operator.all(&list);
+    for place in DISTRICTS {
+        let alone = operator.all(&list.clone().only(D::PresentIn, [place]));
+        let in_list = of_all.iter().filter(|row| row.labels[0] == place);
+        assert!(alone.len() == 28 && alone.iter().map(stated).eq(in_list.map(stated)), "{place}");
+    }
 }
 
 #[test]

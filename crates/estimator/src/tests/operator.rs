@@ -6,7 +6,7 @@ use error::Result;
 use jiff::civil::{Date, Weekday};
 use publication::dimension::Dimension;
 use publication::pools::ReleasePools;
-use publication::{Manifest, Ratio};
+use publication::{Manifest, Ratio, View};
 use reference::Geography;
 use serde_json::json;
 
@@ -32,6 +32,8 @@ pub struct Operator {
 
 pub struct Release {
     pub manifest: Manifest,
+    /// That of a published row of the tables that are added next.
+    pub weight_of: fn(&[String]) -> Option<f64>,
     tables: Vec<Rc<dyn Table>>,
 }
 
@@ -41,6 +43,7 @@ struct MadeUpTable {
     columns: Vec<&'static str>,
     /// The labels of each row, and the number in all its columns; none if it is hidden.
     rows: Vec<(Vec<String>, Option<f64>)>,
+    weight_of: fn(&[String]) -> Option<f64>,
 }
 
 impl Release {
@@ -58,7 +61,19 @@ impl Release {
             "cells_in_code_list": 0, "inference": (!is_of_web).then(|| json!({ "view": "stay", "calibration": calibration })),
             "plan_hash": "", "policy_hash": "", "code_hash": "", "ledger_entry": "", "created": "", "files": {},
         });
-        Self { manifest: serde_json::from_value(manifest).unwrap(), tables: Vec::new() }
+        Self {
+            manifest: serde_json::from_value(manifest).unwrap(),
+            weight_of: |_| None,
+            tables: Vec::new(),
+        }
+    }
+
+    /// Of the people who are present at an instant.
+    pub fn of_instants(product: &str, period: &str, days: &str) -> Self {
+        let mut release = Self::new(product, period, days);
+        release.manifest.method = serde_json::from_str("4").unwrap();
+        release.manifest.inference.as_mut().unwrap().view = View::Present;
+        release
     }
 
     /// Adds a table with a row for each combination of labels. A number under the threshold is hidden.
@@ -90,7 +105,13 @@ impl Release {
         self.manifest.marginals.push(serde_json::from_value(record).unwrap());
         let (keys, columns) =
             (keys.iter().map(|(key, _)| *key).collect(), [&["people"], sums].concat());
-        self.tables.push(Rc::new(MadeUpTable { name, keys, columns, rows }));
+        self.tables.push(Rc::new(MadeUpTable {
+            name,
+            keys,
+            columns,
+            rows,
+            weight_of: self.weight_of,
+        }));
         self
     }
 
@@ -179,7 +200,8 @@ impl Table for MadeUpTable {
             let measured = people.filter(|_| self.columns.contains(&column));
             let measured =
                 measured.map(|it| Measured::new(it, Some(0.75 * it.lo), Some(3.0 * it.hi)));
-            Cell { labels: labels.clone(), measured, people, ..Cell::default() }
+            let weight = people.and((self.weight_of)(labels));
+            Cell { labels: labels.clone(), measured, people, weight, ..Cell::default() }
         };
         Ok(rows.map(cell).collect())
     }

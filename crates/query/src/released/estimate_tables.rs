@@ -5,8 +5,9 @@
 use std::sync::Arc;
 
 use arrow::datatypes::{DataType, Field, Schema};
-use estimator::Measure;
+
 use estimator::tidy::{Column, Kind, TABLES, TidyTable};
+use estimator::{Measure, Request};
 
 use super::Released;
 use super::estimates::TidyRows;
@@ -32,15 +33,15 @@ impl Released {
         self.released_for(measure).iter().any(|product| self.is_open(product))
     }
 
-    /// The products that the gate must allow for a measure.
+    /// The products that the gate must allow for a request.
     ///
     /// One that measures it is enough, and estimates then rest on the agreed products alone. A reader who has none is
     /// refused for the best of them.
-    pub(crate) fn products_behind(&self, measure: &Measure) -> Vec<&'static str> {
-        if !self.may_read(measure) {
-            return self.released_for(measure).into_iter().take(1).collect();
+    pub(crate) fn products_behind(&self, request: &Request) -> Vec<&'static str> {
+        if !self.may_read(request.measure) {
+            return self.released_for(request.measure).into_iter().take(1).collect();
         }
-        let mut products = measure.products();
+        let mut products = request.products();
         products.retain(|product| self.is_open(product) && self.published.contains_key(*product));
         products
     }

@@ -20,7 +20,7 @@ impl QuerySession<'_> {
         self.run.allow(&self.partner, &Use::default())?;
         let request = Request::from_fields(fields, &self.run.policy.geography)?;
         let released = &self.planner.released;
-        let products = released.products_behind(request.measure);
+        let products = released.products_behind(&request);
         self.run.allow(&self.partner, &Use { products: &products, ..Use::default() })?;
         if let Some(places) = &self.partner.places {
             check_places(&request, places)?;

@@ -243,7 +243,9 @@ impl<'run> Planner<'run> {
             warnings.chain(paid.filter_map(|it| self.for_nothing(&it.priced.plan))).collect();
         let measures: Vec<_> = measures_of(&tables).collect();
         notes.extend(self.released.notices_behind(measures.iter().copied()));
-        let behind = measures.iter().flat_map(|measure| self.released.products_behind(measure));
+        let behind = measures
+            .iter()
+            .flat_map(|measure| self.released.products_behind(&estimator::Request::new(measure)));
         products.extend(behind.map(str::to_owned));
         // Questions about the same groups have the same notice; show it once.
         notes.dedup();

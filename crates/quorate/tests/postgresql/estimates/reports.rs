@@ -88,6 +88,14 @@ pub fn have_the_numbers_of_the_route(data: &Path, serving: &Serving) -> BTreeSet
                 }
                 let query = query.extend_pairs(fields).finish();
                 let answer = get(serving, "olga", &query, JSON).json();
+                // A page of the daily series cannot know the footfall that gives a crowd its size.
+                let is_footfall = |release: &Value| text(release).starts_with("footfall-");
+                if measure == "present" && items(&answer["releases"]).any(is_footfall) {
+                    let (on_page, sized) = (figure[1].as_f64(), &answer["estimates"][0]);
+                    assert!(on_page <= sized["high"].as_f64(), "{figure} and {answer}");
+                    assert!(sized["low"].as_f64() <= figure[2].as_f64(), "{figure} and {answer}");
+                    continue;
+                }
                 for (end, key) in ["value", "low", "high"].into_iter().enumerate() {
                     let digits = |number: f64| format!("{number:.2}");
                     assert_eq!(
