@@ -195,6 +195,8 @@ export const questions = {
     assert.equal(await page.locator(".hero .big").count(), 5);
     await demo.check("five-places");
     for (const other of [/Remove LU2/, /Remove LU5/]) await press(page, other);
+    const [card, ...places] = await page.locator(".hero, .hero > :not(.findings)").evaluateAll(all => all.map(box => box.getBoundingClientRect().right));
+    assert(card - Math.max(...places) < 40, "three places fill the width of their card");
     await demo.picture("compare", page.locator(".heading"), page.locator(".hero"));
     for (const [at, site] of sites.entries()) {
       const real = sum(trueHours(demo, site, "weekday").filter(it => it.labels.hour >= 9 && it.labels.hour < 18));

@@ -77,7 +77,8 @@ function demoAt(page, width) {
 }
 
 const asked = questions.filter(([id]) => !wanted.length || wanted.includes(id)), answered = new Set(asked.map(([id]) => id));
-for (const width of [390, 1280]) {
+// A picture shows what a user sees first, before an answer is paid for and stored.
+for (const width of options.includes("--pictures") ? [1280, 390] : [390, 1280]) {
   const page = await visitor(browser, origin, { viewport: { width, height: 800 } });
   for (const [id, ask] of asked) {
     let isAnswered = false;
