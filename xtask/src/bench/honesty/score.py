@@ -14,7 +14,7 @@ duck = duckdb.connect()
 duck.execute("set enable_progress_bar=false")
 SIZES = [("under 50", 0), ("50 to 200", 50), ("200 to 1,000", 200), ("1,000 to 10,000", 1_000), ("over 10,000", 10_000)]
 BANDS = {2005: "18-24", 1996: "25-34", 1986: "35-44", 1976: "45-54", 1966: "55-64", 1956: "65-74", 1945: "75+"}
-ROWS = {"site", "category", "present_in", "hour", "day_type"}
+ROWS = {"site", "category", "present_in", "hour", "daypart", "day_type"}
 MEASURES = ["people", "average_day", "reach", "composition", "index"]
 
 
@@ -32,7 +32,9 @@ def load(raw):
     if os.path.exists(f"{raw}/events"):
         duck.execute(f"""create or replace table presence as
             select subscriber_id, cell_id[6:] as area, area as present_in, {day.format('event_time')}, {hour.format('event_time')},
-                   case when isodow(day) > 5 then 'weekend' else 'weekday' end as day_type
+                   case when isodow(day) > 5 then 'weekend' else 'weekday' end as day_type,
+                   case when hour < 6 then '00-06' when hour < 10 then '06-10' when hour < 16 then '10-16'
+                        when hour < 20 then '16-20' else '20-24' end as daypart
             from '{raw}/events/*.parquet'""")
 
 
