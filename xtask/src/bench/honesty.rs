@@ -199,19 +199,22 @@ impl World<'_> {
             fs::remove_dir_all(self.folder)?;
         }
         fs::create_dir_all(self.instance())?;
+        let data = self.instance().join("data");
+        self.quorate(&[&["init", text(&data)?], init_flags].concat())?;
+        fs::write(self.folder.join("listed.csv"), self.quorate(&["sites", "export"])?)?;
         let mut maker = Command::new(self.python);
         maker.args(["-c", include_str!("honesty/world.py"), text(self.folder)?, self.name]);
         maker.arg(people.to_string()).arg(pack(self.root)).args(real);
         said(maker.output()?)?;
-        let data = self.instance().join("data");
-        self.quorate(&[&["init", text(&data)?], init_flags].concat())?;
         for file in fs::read_dir(data.join("policy"))? {
             let file = file?.path();
             fs::write(&file, with_more_rho(&fs::read_to_string(&file)?)?)?;
         }
         narrow(&data.join("policy/policy.toml"), people)?;
+        // Each record is a visit, so that no inference is scored with the noise.
+        let mapping = data.join("mapping/web.toml");
+        fs::write(&mapping, format!("log = \"page_views\"\n{}", fs::read_to_string(&mapping)?))?;
         if ["heavy", REAL].contains(&self.name) {
-            let mapping = data.join("mapping/web.toml");
             fs::write(&mapping, fs::read_to_string(&mapping)? + SITES)?;
             fs::copy(self.folder.join("sites.csv"), data.join("mapping/sites.csv"))?;
         }

@@ -27,7 +27,7 @@ def load(raw):
     at = "make_timestamp({} * 1000)"
     day, hour = f"{at}::date as day", f"hour({at}) as hour"
     duck.execute(f"""create or replace table visit as
-        select subscriber_id, site, category, {day.format('time')}, {hour.format('time')}, (duration_s + 30) // 60 as minutes
+        select subscriber_id, site, category, {day.format('time')}, {hour.format('time')}, duration_s // 60 as minutes
         from '{raw}/web/*.parquet' join read_csv('{world}/sites.csv', all_varchar=true) on site = host""")
     if os.path.exists(f"{raw}/events"):
         duck.execute(f"""create or replace table presence as

@@ -1,7 +1,8 @@
 """Two months of a world in which everybody is to be counted: raw files in the layout of `quorate simulate`.
 
-world.py OUT WORLD PEOPLE PACK [REAL]: writes OUT/2026-01, OUT/2026-02 and OUT/sites.csv. A person has one SIM, is grown
-up, has a gender and a home, and objects to nothing. The same world and size give the same rows.
+world.py OUT WORLD PEOPLE PACK [REAL]: reads the program's sites from OUT/listed.csv, and writes OUT/2026-01, OUT/2026-02
+and OUT/sites.csv. A person has one SIM, is grown up, has a gender and a home, and objects to nothing.
+The same world and size give the same rows.
 """
 import os, sys, zlib
 import duckdb, numpy
@@ -39,7 +40,7 @@ if real:
     sites, where = numpy.unique(pairs["site"].astype(str), return_inverse=True)
     categories = numpy.full(len(sites), "All")
 else:
-    listed = duck.execute(f"""select domain, category from read_csv('{pack}/sites.csv') where not sensitive
+    listed = duck.execute(f"""select domain, category from read_csv('{out}/listed.csv') where not sensitive
                               order by weight desc, domain""").fetchnumpy()
     sites, categories = listed["domain"].astype(str), listed["category"].astype(str)
 ordinary = len(sites)
@@ -142,14 +143,19 @@ for month, first in MONTHS.items():
     # Who comes twice in one hour is still there.
     _, first_row = numpy.unique(((person * len(sites) + site) * DAYS + day) * 24 + hour, return_index=True)
     person, site, day, hour = (it[first_row] for it in (person, site, day, hour))
-    # Whole minutes, with the half that is counted for the last page; some people stay far longer than others.
+    # Whole minutes; some people stay far longer than others.
     stay = seeded(month, "minutes").lognormal(numpy.log(3 * patience[person]), .8)
-    web = {"person": person, "site": sites[site], "day": day, "hour": hour, "stays": numpy.clip(numpy.round(stay), 1, 25) * 60 - 30}
-    instant = f"epoch_ms(timestamp '{first}') + (day * 24 + hour) * 3600000 + 1800000"
+    web = {"person": person, "site": sites[site], "day": day, "hour": hour, "stays": numpy.clip(numpy.round(stay), 1, 25)}
+    hour_begins = f"epoch_ms(timestamp '{first}') + (day * 24 + hour) * 3600000"
+    instant = f"{hour_begins} + 1800000"
+    # Nobody uses two sites at once, so the visits of an hour share it in turn.
+    in_turn = """select *, row_number() over (of_hour order by site) - 1 as turn, greatest(60 // count(*) over of_hour, 1) as slot
+                 from own window of_hour as (partition by person, day, hour)"""
     for day in range(DAYS):
         name = duck.execute(f"select (date '{first}' + {day})::varchar").fetchone()[0]
         table(f"{raw}/web/{name}.parquet", web,
-              f"select {instant} as time, {NAMED}, site as host, stays::int as duration_s from own where day = {day}")
+              f"""select {hour_begins} + turn * slot * 60000 as time, {NAMED}, site as host, 60 * least(stays, slot)::int as duration_s
+                  from ({in_turn}) where day = {day} and turn < 60""")
     if not real:
         os.makedirs(f"{raw}/events")
         seen = dict(zip(("person", "day", "hour", "place"), presences(rng)))
