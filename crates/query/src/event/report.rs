@@ -170,6 +170,10 @@ impl EventReport {
         )];
         lines.extend(self.attendance.map(|people| line("Attendance", people)));
         lines.extend(self.seen.map(|people| line("Seen by the network", people)));
+        lines.extend(self.seen.map(|_| {
+            "Nobody counts in the district where they live, so local spectators are left out."
+                .to_owned()
+        }));
         lines.extend(self.has_outage.then(|| {
             "Some masts there had failed, or are shut: whoever used only those is missing."
                 .to_owned()

@@ -144,7 +144,7 @@ fn heading(answer: &Value) -> String {
         ["measure", "definition", "counts", "period"].map(|key| text(answer, key));
     let against = answer["against"].as_str().map(|other| format!("; change in % against {other}"));
     let covered = answer["covers_of_one_person"].as_u64();
-    let covered = covered.map(|most| format!("; it covers up to {most} of one person"));
+    let covered = covered.map(|most| format!("; one person counts with {most} at most"));
     format!(
         "{measure}: {definition}\n{period}, {counts}, with 95 % ranges{}{}",
         against.unwrap_or_default(),
