@@ -98,6 +98,8 @@ fn request_for(table: &Table, row: &Value) -> Fields {
         ("to", label("to_place")),
         ("day_type", label("day_type")),
         ("hour", label("hour")),
+        ("gender", label("gender")),
+        ("age_band", label("age_band")),
         ("against", row.get("against").map(|_| "before".to_owned())),
     ];
     let named = named.into_iter().filter_map(|(name, value)| Some((name.to_owned(), value?)));
