@@ -38,6 +38,27 @@ mod tests {
         assert!(!super::has_additions(&crate::root(), super::RECORD).unwrap());
     }
 
+    /// The generator merges a release into the record line by line. An item on several lines would lose some of them.
+    #[test]
+    fn the_record_has_one_item_a_line_and_the_formatter_skips_it() {
+        let record = crate::root().join("xtask/compatibility/src/released");
+        let modules = std::fs::read_to_string(record.with_extension("rs")).unwrap();
+        let mut items = 0;
+        for file in std::fs::read_dir(record).unwrap().map(|entry| entry.unwrap().path()) {
+            let name = file.file_stem().unwrap().display();
+            assert!(modules.contains(&format!("#[rustfmt::skip]\nmod {name};")), "{name}");
+            let text = std::fs::read_to_string(&file).unwrap();
+            let (heading, code) = text.split_once('\n').unwrap();
+            assert!(heading.contains("@generated"), "{name}");
+            for line in code.lines().filter(|line| !line.is_empty()) {
+                let is_whole = line.matches('{').count() == line.matches('}').count();
+                assert!(is_whole && line.ends_with([';', '}']), "{name} was formatted: {line}");
+                items += 1;
+            }
+        }
+        assert!(items > 5_000, "{items}");
+    }
+
     /// The build without the feature is a slow step, so this catches its usual failure in every check.
     #[test]
     fn each_variant_of_the_model_is_released_or_needs_the_feature() {
