@@ -15,7 +15,8 @@ Json = Any
 # The version of rustdoc's JSON that the generator understands, that of Rust 1.95.
 FORMAT_VERSION = 57
 
-NOT_SHIPPED = {"quorate-compatibility", "quorate-peers", "quorate-rehearsal", "quorate-testkit"}
+# The crates for tests and tasks, and `estimator`, which is hidden as a whole.
+NOT_PROMISED = {"accuracy", "compatibility", "estimator", "fuzzer", "peers", "rehearsal", "testkit"}
 
 
 def output(*command: str | Path) -> str:
@@ -37,7 +38,8 @@ class Workspace:
         self.packages = {it["id"]: it for it in metadata["packages"]}
         self.dependencies = {it["id"]: it["deps"] for it in metadata["resolve"]["nodes"]}
         members = [self.packages[it] for it in metadata["workspace_members"]]
-        self.shipped = [it for it in members if library_of(it) and it["name"] not in NOT_SHIPPED]
+        libraries = [it for it in members if library_of(it)]
+        self.shipped = [it for it in libraries if it["name"].removeprefix("quorate-") not in NOT_PROMISED]
 
     def builds(self, package: Json) -> list[Path]:
         """The compiled libraries of a package, the newest first."""

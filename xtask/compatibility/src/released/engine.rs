@@ -396,7 +396,6 @@ use engine::policy::EvidenceRule as _;
 const _: () = { fn is_same(_: &engine::policy::EvidenceRule) { let _: std::marker::PhantomData<planning::policy::EvidenceRule> = std::marker::PhantomData::<engine::policy::EvidenceRule>; } };
 
 use engine::policy::Expected as _;
-const _: () = { fn is_same<'land>(_: &engine::policy::Expected<'land>) { let _: std::marker::PhantomData<planning::policy::Expected<'land>> = std::marker::PhantomData::<engine::policy::Expected<'land>>; } };
 
 use engine::policy::Facts as _;
 const _: () = { fn is_same(_: &engine::policy::Facts) { let _: std::marker::PhantomData<planning::policy::Facts> = std::marker::PhantomData::<engine::policy::Facts>; } };
@@ -405,10 +404,8 @@ use engine::policy::Fitted as _;
 const _: () = { fn is_same(_: &engine::policy::Fitted) { let _: std::marker::PhantomData<planning::policy::Fitted> = std::marker::PhantomData::<engine::policy::Fitted>; } };
 
 use engine::policy::Forecast as _;
-const _: () = { fn is_same(_: &engine::policy::Forecast) { let _: std::marker::PhantomData<planning::policy::Forecast> = std::marker::PhantomData::<engine::policy::Forecast>; } };
 
 use engine::policy::ForecastBasis as _;
-const _: () = { fn is_same(_: &engine::policy::ForecastBasis) { let _: std::marker::PhantomData<planning::policy::ForecastBasis> = std::marker::PhantomData::<engine::policy::ForecastBasis>; } };
 
 use engine::policy::Importance as _;
 const _: () = { fn is_same(_: &engine::policy::Importance) { let _: std::marker::PhantomData<planning::policy::Importance> = std::marker::PhantomData::<engine::policy::Importance>; } };
@@ -462,7 +459,6 @@ use engine::policy::calendar_of as _;
 const _: () = { fn calls(a0: &[planning::policy::PolicyText]) -> Option<planning::policy::Calendar> { engine::policy::calendar_of(a0) } };
 
 use engine::policy::chance as _;
-const _: () = { fn calls(a0: &privacy::consistency::Gate, a1: f64) -> f64 { engine::policy::chance(a0, a1) } };
 
 use engine::policy::clip as _;
 
@@ -488,7 +484,7 @@ use engine::policy::kept as _;
 const _: () = { fn calls(a0: &vault::instance::Instance, a1: &str) -> Option<Vec<planning::policy::PolicyText>> { engine::policy::kept(a0, a1) } };
 
 use engine::policy::lines as _;
-const _: () = { fn calls(a0: &planning::plan::PrivatePlan, a1: Option<&publication::Publication>, a2: Option<&planning::policy::Expected<'_>>) -> error::Result<Vec<planning::policy::Line>> { engine::policy::lines(a0, a1, a2) } };
+const _: () = { fn calls(a0: &planning::plan::PrivatePlan, a1: Option<&publication::Publication>) -> error::Result<Vec<planning::policy::Line>> { engine::policy::lines(a0, a1, any()) } };
 
 use engine::policy::links_months as _;
 const _: () = { fn calls(a0: &vault::instance::Instance) -> error::Result<bool> { engine::policy::links_months(a0) } };
@@ -511,7 +507,7 @@ use engine::policy::prior::table as _;
 const _: () = { fn calls(a0: &planning::plan::PrivatePlan) -> Option<(&planning::plan::Family, &planning::plan::Marginal)> { engine::policy::prior::table(a0) } };
 
 use engine::policy::prior::weighed as _;
-const _: () = { fn calls(a0: &planning::plan::PrivatePlan, a1: &publication::Publication, a2: &planning::policy::Expected<'_>) -> Option<planning::plan::PrivatePlan> { engine::policy::prior::weighed(a0, a1, a2) } };
+const _: () = { fn calls(a0: &planning::plan::PrivatePlan, a1: &publication::Publication) -> Option<planning::plan::PrivatePlan> { engine::policy::prior::weighed(a0, a1, any()) } };
 
 use engine::policy::questions as _;
 const _: () = { fn calls(a0: privacy::Budget, a1: privacy::Budget) -> u64 { engine::policy::questions(a0, a1) } };
@@ -1169,6 +1165,11 @@ const _: () = { fn fields(it: &engine::status::Disk) { let _: &[u64] = typed(&it
 const _: () = { fn literal() -> engine::status::Disk { engine::status::Disk { free_bytes: any(), size_bytes: any(), vault_bytes: any() } } };
 const _: () = { fn implements(it: engine::status::Disk) -> impl Clone + Copy + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { it } };
 
+use engine::status::Ending as _;
+const _: () = { fn fields(it: &engine::status::Ending) { let _: &[&'static str] = typed(&it.kind); let _: &[String] = typed(&it.what); let _: &[jiff::civil::Date] = typed(&it.last_day); let _: &[String] = typed(&it.remedy); } };
+const _: () = { fn reads() { let _: &[[&'static str; 4]] = typed(&<engine::status::Ending>::KINDS); } };
+const _: () = { fn implements(it: engine::status::Ending) -> impl Clone + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { it } };
+
 use engine::status::Journal as _;
 const _: () = { fn fields(it: &engine::status::Journal) { let _: &[Option<engine::status::LastRun>] = typed(&it.last_run); let _: &[Option<jiff::Timestamp>] = typed(&it.last_success); let _: &[std::collections::BTreeMap<String, engine::status::Loaded>] = typed(&it.loaded); let _: &[Option<engine::status::Loaded>] = typed(&it.objections); let _: &[Vec<engine::status::Refused>] = typed(&it.refused); let _: &[Vec<String>] = typed(&it.incomplete); let _: &[std::collections::BTreeMap<String, std::collections::BTreeSet<jiff::civil::Date>>] = typed(&it.missed); let _: &[std::collections::BTreeMap<String, std::collections::BTreeMap<jiff::civil::Date, String>>] = typed(&it.origins); let _: &[std::collections::BTreeMap<jiff::civil::Date, String>] = typed(&it.unmarked); let _: &[Vec<String>] = typed(&it.newest_list); } };
 const _: () = { fn literal() -> engine::status::Journal { engine::status::Journal { last_run: any(), last_success: any(), loaded: any(), objections: any(), refused: any(), incomplete: any(), missed: any(), origins: any(), unmarked: any(), newest_list: any() } } };
@@ -1264,6 +1265,9 @@ const _: () = { fn implements(it: engine::status::Who) -> impl Clone + Copy + Eq
 
 use engine::status::acknowledge as _;
 const _: () = { fn calls(a0: &engine::run::Run<'_>, a1: &str, a2: publication::Period, a3: &str) -> error::Result<engine::run::Acknowledged> { engine::status::acknowledge(a0, a1, a2, a3) } };
+
+use engine::status::endings as _;
+const _: () = { fn calls(a0: &engine::run::Run<'_>) -> error::Result<Vec<engine::status::Ending>> { engine::status::endings(a0) } };
 
 use engine::status::partners_due as _;
 const _: () = { fn calls(a0: &engine::run::Run<'_>, a1: &engine::status::Loads) { let _: error::Result<Vec<(_, publication::Period)>> = engine::status::partners_due(a0, a1); } };
@@ -1969,6 +1973,12 @@ const _: () = { fn is_same<'instance>(_: &engine::workers::Workers<'instance>) {
 
 use engine::workers::provide as _;
 const _: () = { fn calls(a0: vault::workers::Dispatch) { engine::workers::provide(a0) } };
+const _: () = { fn is_same<'land>(_: &engine::policy::Expected<'land>) { let _: std::marker::PhantomData<planning::policy::Expected<'land>> = std::marker::PhantomData::<engine::policy::Expected<'land>>; } };
+const _: () = { fn is_same(_: &engine::policy::Forecast) { let _: std::marker::PhantomData<planning::policy::Forecast> = std::marker::PhantomData::<engine::policy::Forecast>; } };
+const _: () = { fn is_same(_: &engine::policy::ForecastBasis) { let _: std::marker::PhantomData<planning::policy::ForecastBasis> = std::marker::PhantomData::<engine::policy::ForecastBasis>; } };
+const _: () = { fn calls(a0: &privacy::consistency::Gate, a1: f64) -> f64 { engine::policy::chance(a0, a1) } };
+const _: () = { fn calls(a0: &planning::plan::PrivatePlan, a1: Option<&publication::Publication>, a2: Option<&planning::policy::Expected<'_>>) -> error::Result<Vec<planning::policy::Line>> { engine::policy::lines(a0, a1, a2) } };
+const _: () = { fn calls(a0: &planning::plan::PrivatePlan, a1: &publication::Publication, a2: &planning::policy::Expected<'_>) -> Option<planning::plan::PrivatePlan> { engine::policy::prior::weighed(a0, a1, a2) } };
 const _: () = { fn fields(it: &engine::run::Months) { let _: &[publication::Period] = typed(&it.from); let _: &[Option<publication::Period>] = typed(&it.to); } };
 const _: () = { fn literal() -> engine::run::Months { engine::run::Months { from: any(), to: any() } } };
 const _: () = { fn calls(a0: engine::run::Months, a1: publication::Period) -> bool { <engine::run::Months>::contains(a0, a1) } };

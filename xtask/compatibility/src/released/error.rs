@@ -27,6 +27,8 @@ const _: () = { fn calls(a0: error::Error, a1: impl Into<String>) -> error::Erro
 const _: () = { fn calls(a0: error::Error, a1: impl std::error::Error + Send + Sync + 'static) -> error::Error { <error::Error>::caused_by(a0, a1) } };
 const _: () = { fn calls(a0: error::Error, a1: impl Into<Option<error::Condition>>) -> error::Error { <error::Error>::with_condition(a0, a1) } };
 const _: () = { const fn calls(a0: &error::Error) -> Option<error::Condition> { <error::Error>::condition(a0) } };
+const _: () = { fn calls(a0: error::Error, a1: impl Into<Option<error::Reason>>) -> error::Error { <error::Error>::with_reason(a0, a1) } };
+const _: () = { const fn calls(a0: &error::Error) -> Option<error::Reason> { <error::Error>::reason(a0) } };
 const _: () = { const fn calls(a0: &error::Error) -> error::Code { <error::Error>::code(a0) } };
 const _: () = { fn calls<'this>(a0: &'this error::Error) -> &'this str { <error::Error>::what(a0) } };
 const _: () = { const fn calls(a0: &error::Error) -> error::Kind { <error::Error>::kind(a0) } };
@@ -40,6 +42,12 @@ const _: () = { fn implements(it: error::Error) -> impl Clone + Eq + PartialEq +
 use error::Kind as _;
 const _: () = { fn matches(it: &error::Kind) { match it { error::Kind::Input => {} error::Kind::Policy => {} error::Kind::Budget => {} error::Kind::Fault => {} error::Kind::Check => {} } } };
 const _: () = { fn implements(it: error::Kind) -> impl Clone + Copy + Eq + PartialEq + Send + Sync + std::fmt::Debug { it } };
+
+use error::Reason as _;
+const _: () = { fn matches(it: &error::Reason) { match it { error::Reason::NotLoaded => {} error::Reason::ChangedWhileWaiting => {} error::Reason::OtherListOfSites => {} error::Reason::GroupsTooSmall => {} _ => {} } } };
+const _: () = { const fn calls(a0: error::Reason) -> &'static str { <error::Reason>::as_str(a0) } };
+const _: () = { fn calls(a0: &str) -> Option<error::Reason> { <error::Reason>::named(a0) } };
+const _: () = { fn implements(it: error::Reason) -> impl Clone + Copy + Eq + PartialEq + Send + Sync + std::fmt::Debug + std::fmt::Display + std::hash::Hash { it } };
 
 use error::Result as _;
 const _: () = { fn is_same<T, E>(_: &error::Result<T, E>) { let _: std::marker::PhantomData<Result<T, E>> = std::marker::PhantomData::<error::Result<T, E>>; } };

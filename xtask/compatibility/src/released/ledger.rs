@@ -113,7 +113,7 @@ const _: () = { fn calls<'this>(a0: &'this ledger::Decisions, a1: &str) -> Optio
 const _: () = { fn calls(a0: &ledger::Decisions, a1: &ledger::Agreed, a2: bool) -> usize { <ledger::Decisions>::missing_for(a0, a1, a2) } };
 const _: () = { fn calls(a0: &ledger::Decisions, a1: &str, a2: &ledger::Limits) -> usize { <ledger::Decisions>::missing(a0, a1, a2) } };
 const _: () = { fn calls<'this>(a0: &'this ledger::Decisions) -> impl Iterator<Item = &'this ledger::Step> { <ledger::Decisions>::frozen(a0) } };
-const _: () = { fn implements(it: ledger::Decisions) -> impl Default + Send + Sync + std::fmt::Debug { it } };
+const _: () = { fn implements(it: ledger::Decisions) -> impl Clone + Default + Send + Sync + std::fmt::Debug { it } };
 
 use ledger::Done as _;
 const _: () = { fn matches(it: &ledger::Done) { match it { ledger::Done::Proposed => {} ledger::Done::Approved => {} ledger::Done::Frozen => {} } } };
@@ -230,7 +230,7 @@ const _: () = { fn calls<'this>(a0: &'this ledger::Officers) -> impl Iterator<It
 const _: () = { fn calls<'this>(a0: &'this ledger::Officers) -> impl Iterator<Item = &'this ledger::Nomination> { <ledger::Officers>::nominations(a0) } };
 const _: () = { fn calls<'this>(a0: &'this ledger::Officers, a1: &str) -> Option<&'this ledger::Nomination> { <ledger::Officers>::nomination(a0, a1) } };
 const _: () = { fn calls(a0: &ledger::Officers, a1: (&str, &str), a2: &str) -> bool { <ledger::Officers>::may_appoint(a0, a1, a2) } };
-const _: () = { fn implements(it: ledger::Officers) -> impl Default + Send + Sync + std::fmt::Debug { it } };
+const _: () = { fn implements(it: ledger::Officers) -> impl Clone + Default + Send + Sync + std::fmt::Debug { it } };
 
 use ledger::Paid as _;
 const _: () = { fn fields(it: &ledger::Paid) { let _: &[String] = typed(&it.rho); let _: &[String] = typed(&it.delta); let _: &[String] = typed(&it.cap_rho); let _: &[String] = typed(&it.cap_delta); let _: &[Option<ledger::ChargeId>] = typed(&it.confined); } };
@@ -370,7 +370,7 @@ use ledger::Verified as _;
 const _: () = { fn fields(it: &ledger::Verified) { let _: &[Vec<ledger::Entry>] = typed(&it.entries); let _: &[String] = typed(&it.head); let _: &[u64] = typed(&it.length); let _: &[u64] = typed(&it.torn); let _: &[Vec<u64>] = typed(&it.backdated); } };
 const _: () = { fn calls(a0: ledger::Verified) -> ledger::History { <ledger::Verified>::into_history(a0) } };
 const _: () = { fn calls(a0: &ledger::Verified) -> String { <ledger::Verified>::root(a0) } };
-const _: () = { fn implements(it: ledger::Verified) -> impl Send + Sync + std::fmt::Debug { it } };
+const _: () = { fn implements(it: ledger::Verified) -> impl Clone + Send + Sync + std::fmt::Debug { it } };
 
 use ledger::WAIT_DAYS as _;
 const _: () = { fn reads() { let _: &[i64] = typed(&ledger::WAIT_DAYS); } };
@@ -400,6 +400,7 @@ const _: () = { fn calls<This>(a0: &This, a1: &std::path::Path, a2: &[u8]) -> st
 const _: () = { fn calls<This>(a0: &This, a1: &std::path::Path, a2: &[u8]) -> std::io::Result<()> where This: ledger::disk::Disk { <This as ledger::disk::Disk>::append(a0, a1, a2) } };
 const _: () = { fn calls<This>(a0: &This, a1: &std::path::Path) -> std::io::Result<()> where This: ledger::disk::Disk { <This as ledger::disk::Disk>::sync(a0, a1) } };
 const _: () = { fn calls<This>(a0: &This, a1: &std::path::Path, a2: &std::path::Path) -> std::io::Result<()> where This: ledger::disk::Disk { <This as ledger::disk::Disk>::rename(a0, a1, a2) } };
+const _: () = { fn calls<This>(a0: &This, a1: &std::path::Path, a2: &std::path::Path) -> std::io::Result<()> where This: ledger::disk::Disk { <This as ledger::disk::Disk>::link(a0, a1, a2) } };
 const _: () = { fn calls<This>(a0: &This, a1: &std::path::Path, a2: std::time::SystemTime) -> std::io::Result<()> where This: ledger::disk::Disk { <This as ledger::disk::Disk>::set_modified(a0, a1, a2) } };
 const _: () = { fn calls<This>(a0: &This, a1: &std::path::Path) -> std::io::Result<()> where This: ledger::disk::Disk { <This as ledger::disk::Disk>::remove_folder(a0, a1) } };
 const _: () = { fn calls<This>(a0: &This, a1: &std::path::Path, a2: ledger::disk::Patience) -> std::io::Result<Option<ledger::disk::Lock>> where This: ledger::disk::Disk { <This as ledger::disk::Disk>::lock(a0, a1, a2) } };
@@ -508,3 +509,6 @@ const _: () = { fn implements<'de>(it: ledger::evidence::Wanted) -> impl serde::
 
 use ledger::verify as _;
 const _: () = { fn calls(a0: &std::path::Path, a1: &std::path::Path, a2: &ledger::CheckpointVerifier) -> Result<ledger::Verified, ledger::LedgerError> { ledger::verify(a0, a1, a2) } };
+const _: () = { fn implements(it: ledger::Decisions) -> impl Default + Send + Sync + std::fmt::Debug { it } };
+const _: () = { fn implements(it: ledger::Officers) -> impl Default + Send + Sync + std::fmt::Debug { it } };
+const _: () = { fn implements(it: ledger::Verified) -> impl Send + Sync + std::fmt::Debug { it } };

@@ -290,9 +290,6 @@ const _: () = { fn implements(it: planning::policy::EvidenceRule) -> impl Clone 
 const _: () = { fn implements<'de>(it: planning::policy::EvidenceRule) -> impl serde::de::Deserialize<'de> { it } };
 
 use planning::policy::Expected as _;
-const _: () = { fn calls<'land>(a0: u32, a1: &'land reference::Geography, a2: Option<&vault::population::Population>, a3: &[String]) -> planning::policy::Expected<'land> { <planning::policy::Expected<'land>>::new(a0, a1, a2, a3) } };
-const _: () = { fn calls<'land>(a0: &planning::policy::Expected<'land>, a1: &[publication::model::Dimension], a2: &[&str]) -> Option<f64> { <planning::policy::Expected<'land>>::people(a0, a1, a2) } };
-const _: () = { fn implements<'land>(it: planning::policy::Expected<'land>) -> impl Send + Sync { it } };
 
 use planning::policy::Facts as _;
 const _: () = { fn fields(it: &planning::policy::Facts) { let _: &[std::collections::BTreeMap<&'static str, Vec<std::sync::Arc<planning::policy::Known>>>] = typed(&it.earlier); let _: &[Option<planning::policy::Size>] = typed(&it.size); let _: &[std::collections::BTreeSet<&'static str>] = typed(&it.idle); let _: &[std::collections::BTreeSet<&'static str>] = typed(&it.paid); let _: &[Option<(privacy::Budget, Option<Vec<String>>)>] = typed(&it.series); let _: &[Option<&'static str>] = typed(&it.again); let _: &[Option<privacy::Budget>] = typed(&it.left); } };
@@ -306,14 +303,8 @@ const _: () = { fn calls(a0: &planning::policy::Fitted) -> bool { <planning::pol
 const _: () = { fn implements(it: planning::policy::Fitted) -> impl Clone + Send + Sync + std::fmt::Debug { it } };
 
 use planning::policy::Forecast as _;
-const _: () = { fn fields(it: &planning::policy::Forecast) { let _: &[f64] = typed(&it.shown); let _: &[planning::policy::ForecastBasis] = typed(&it.basis); } };
-const _: () = { fn literal() -> planning::policy::Forecast { planning::policy::Forecast { shown: any(), basis: any() } } };
-const _: () = { fn implements(it: planning::policy::Forecast) -> impl Clone + PartialEq + Send + Sync + std::fmt::Debug { it } };
 
 use planning::policy::ForecastBasis as _;
-const _: () = { fn literal() -> planning::policy::ForecastBasis { planning::policy::ForecastBasis::Release(any()) } };
-const _: () = { fn matches(it: &planning::policy::ForecastBasis) { match it { planning::policy::ForecastBasis::Release { 0: a0, .. } => {let _: &[String] = typed(a0);} planning::policy::ForecastBasis::Population => {} } } };
-const _: () = { fn implements(it: planning::policy::ForecastBasis) -> impl Clone + Eq + PartialEq + Send + Sync + std::fmt::Debug { it } };
 
 use planning::policy::Importance as _;
 const _: () = { const fn calls(a0: planning::policy::Importance) -> f64 { <planning::policy::Importance>::get(a0) } };
@@ -327,7 +318,7 @@ const _: () = { fn calls(a0: &publication::Publication) -> planning::policy::Kno
 const _: () = { fn implements(it: planning::policy::Known) -> impl Clone + Default + Send + Sync + std::fmt::Debug { it } };
 
 use planning::policy::Line as _;
-const _: () = { fn fields(it: &planning::policy::Line) { let _: &[String] = typed(&it.name); let _: &[u64] = typed(&it.cells); let _: &[privacy::Budget] = typed(&it.cost); let _: &[Option<planning::plan::Mechanism>] = typed(&it.mechanism); let _: &[Option<planning::policy::Forecast>] = typed(&it.forecast); } };
+const _: () = { fn fields(it: &planning::policy::Line) { let _: &[String] = typed(&it.name); let _: &[u64] = typed(&it.cells); let _: &[privacy::Budget] = typed(&it.cost); let _: &[Option<planning::plan::Mechanism>] = typed(&it.mechanism); let _: &[Option<_>] = typed(&it.forecast); } };
 const _: () = { fn literal() -> planning::policy::Line { planning::policy::Line { name: any(), cells: any(), cost: any(), mechanism: any(), forecast: any() } } };
 const _: () = { fn calls(a0: &planning::policy::Line) -> Option<f64> { <planning::policy::Line>::sigma(a0) } };
 const _: () = { fn calls(a0: &planning::policy::Line) -> Option<f64> { <planning::policy::Line>::half_width(a0) } };
@@ -394,7 +385,7 @@ const _: () = { fn implements(it: planning::policy::Purpose) -> impl Clone + Cop
 const _: () = { fn implements<'de>(it: planning::policy::Purpose) -> impl serde::de::Deserialize<'de> { it } };
 
 use planning::policy::QuestionPolicy as _;
-const _: () = { fn fields(it: &planning::policy::QuestionPolicy) { let _: &[privacy::Rho] = typed(&it.rho); let _: &[privacy::Delta] = typed(&it.delta); let _: &[Option<planning::policy::Within>] = typed(&it.within); let _: &[planning::policy::Within] = typed(&it.within_at_least); let _: &[Option<std::num::NonZeroU8>] = typed(&it.within_percent); } };
+const _: () = { fn fields(it: &planning::policy::QuestionPolicy) { let _: &[privacy::Rho] = typed(&it.rho); let _: &[privacy::Delta] = typed(&it.delta); let _: &[Option<planning::policy::Within>] = typed(&it.within); let _: &[planning::policy::Within] = typed(&it.within_at_least); let _: &[Option<std::num::NonZeroU8>] = typed(&it.within_percent); let _: &[bool] = typed(&it.keep_genders); } };
 const _: () = { fn calls(a0: &planning::policy::QuestionPolicy, a1: publication::model::Dimension) -> u32 { <planning::policy::QuestionPolicy>::cells(a0, a1) } };
 const _: () = { fn calls(a0: &planning::policy::QuestionPolicy, a1: Option<planning::policy::Within>, a2: privacy::CellLimit, a3: privacy::Budget) -> error::Result<privacy::Budget> { <planning::policy::QuestionPolicy>::price(a0, a1, a2, a3) } };
 const _: () = { fn calls(a0: &planning::policy::QuestionPolicy, a1: privacy::Budget, a2: privacy::Budget) -> String { <planning::policy::QuestionPolicy>::affordable(a0, a1, a2) } };
@@ -439,7 +430,6 @@ use planning::policy::calendar_of as _;
 const _: () = { fn calls(a0: &[planning::policy::PolicyText]) -> Option<planning::policy::Calendar> { planning::policy::calendar_of(a0) } };
 
 use planning::policy::chance as _;
-const _: () = { fn calls(a0: &privacy::consistency::Gate, a1: f64) -> f64 { planning::policy::chance(a0, a1) } };
 
 use planning::policy::clip as _;
 
@@ -467,7 +457,7 @@ use planning::policy::kept as _;
 const _: () = { fn calls(a0: &vault::instance::Instance, a1: &str) -> Option<Vec<planning::policy::PolicyText>> { planning::policy::kept(a0, a1) } };
 
 use planning::policy::lines as _;
-const _: () = { fn calls(a0: &planning::plan::PrivatePlan, a1: Option<&publication::Publication>, a2: Option<&planning::policy::Expected<'_>>) -> error::Result<Vec<planning::policy::Line>> { planning::policy::lines(a0, a1, a2) } };
+const _: () = { fn calls(a0: &planning::plan::PrivatePlan, a1: Option<&publication::Publication>) -> error::Result<Vec<planning::policy::Line>> { planning::policy::lines(a0, a1, any()) } };
 
 use planning::policy::links_months as _;
 const _: () = { fn calls(a0: &vault::instance::Instance) -> error::Result<bool> { planning::policy::links_months(a0) } };
@@ -490,7 +480,7 @@ use planning::policy::prior::table as _;
 const _: () = { fn calls(a0: &planning::plan::PrivatePlan) -> Option<(&planning::plan::Family, &planning::plan::Marginal)> { planning::policy::prior::table(a0) } };
 
 use planning::policy::prior::weighed as _;
-const _: () = { fn calls(a0: &planning::plan::PrivatePlan, a1: &publication::Publication, a2: &planning::policy::Expected<'_>) -> Option<planning::plan::PrivatePlan> { planning::policy::prior::weighed(a0, a1, a2) } };
+const _: () = { fn calls(a0: &planning::plan::PrivatePlan, a1: &publication::Publication) -> Option<planning::plan::PrivatePlan> { planning::policy::prior::weighed(a0, a1, any()) } };
 
 use planning::policy::questions as _;
 const _: () = { fn calls(a0: privacy::Budget, a1: privacy::Budget) -> u64 { planning::policy::questions(a0, a1) } };
@@ -541,4 +531,18 @@ const _: () = { fn calls(a0: &std::path::Path, a1: std::num::NonZeroU64) -> erro
 
 use planning::product::write_templates as _;
 const _: () = { fn calls(a0: &std::path::Path) -> error::Result<()> { planning::product::write_templates(a0) } };
+const _: () = { fn calls<'land>(a0: u32, a1: &'land reference::Geography, a2: Option<&vault::population::Population>, a3: &[String]) -> planning::policy::Expected<'land> { <planning::policy::Expected<'land>>::new(a0, a1, a2, a3) } };
+const _: () = { fn calls<'land>(a0: &planning::policy::Expected<'land>, a1: &[publication::model::Dimension], a2: &[&str]) -> Option<f64> { <planning::policy::Expected<'land>>::people(a0, a1, a2) } };
+const _: () = { fn implements<'land>(it: planning::policy::Expected<'land>) -> impl Send + Sync { it } };
+const _: () = { fn fields(it: &planning::policy::Forecast) { let _: &[f64] = typed(&it.shown); let _: &[planning::policy::ForecastBasis] = typed(&it.basis); } };
+const _: () = { fn literal() -> planning::policy::Forecast { planning::policy::Forecast { shown: any(), basis: any() } } };
+const _: () = { fn implements(it: planning::policy::Forecast) -> impl Clone + PartialEq + Send + Sync + std::fmt::Debug { it } };
+const _: () = { fn literal() -> planning::policy::ForecastBasis { planning::policy::ForecastBasis::Release(any()) } };
+const _: () = { fn matches(it: &planning::policy::ForecastBasis) { match it { planning::policy::ForecastBasis::Release { 0: a0, .. } => {let _: &[String] = typed(a0);} planning::policy::ForecastBasis::Population => {} } } };
+const _: () = { fn implements(it: planning::policy::ForecastBasis) -> impl Clone + Eq + PartialEq + Send + Sync + std::fmt::Debug { it } };
+const _: () = { fn fields(it: &planning::policy::Line) { let _: &[String] = typed(&it.name); let _: &[u64] = typed(&it.cells); let _: &[privacy::Budget] = typed(&it.cost); let _: &[Option<planning::plan::Mechanism>] = typed(&it.mechanism); let _: &[Option<planning::policy::Forecast>] = typed(&it.forecast); } };
+const _: () = { fn fields(it: &planning::policy::QuestionPolicy) { let _: &[privacy::Rho] = typed(&it.rho); let _: &[privacy::Delta] = typed(&it.delta); let _: &[Option<planning::policy::Within>] = typed(&it.within); let _: &[planning::policy::Within] = typed(&it.within_at_least); let _: &[Option<std::num::NonZeroU8>] = typed(&it.within_percent); } };
+const _: () = { fn calls(a0: &privacy::consistency::Gate, a1: f64) -> f64 { planning::policy::chance(a0, a1) } };
+const _: () = { fn calls(a0: &planning::plan::PrivatePlan, a1: Option<&publication::Publication>, a2: Option<&planning::policy::Expected<'_>>) -> error::Result<Vec<planning::policy::Line>> { planning::policy::lines(a0, a1, a2) } };
+const _: () = { fn calls(a0: &planning::plan::PrivatePlan, a1: &publication::Publication, a2: &planning::policy::Expected<'_>) -> Option<planning::plan::PrivatePlan> { planning::policy::prior::weighed(a0, a1, a2) } };
 const _: () = { fn fields(it: &planning::policy::QuestionPolicy) { let _: &[privacy::Rho] = typed(&it.rho); let _: &[privacy::Delta] = typed(&it.delta); let _: &[Option<planning::policy::Within>] = typed(&it.within); let _: &[planning::policy::Within] = typed(&it.within_at_least); } };

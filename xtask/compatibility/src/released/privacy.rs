@@ -578,6 +578,11 @@ const _: () = { fn is_same(_: &privacy::mechanism::HistogramBin) { let _: std::m
 use privacy::mechanism::MechanismError as _;
 const _: () = { fn is_same(_: &privacy::mechanism::MechanismError) { let _: std::marker::PhantomData<privacy::MechanismError> = std::marker::PhantomData::<privacy::mechanism::MechanismError>; } };
 
+use privacy::mechanism::NoisyGroups as _;
+const _: () = { fn fields(it: &privacy::mechanism::NoisyGroups) { let _: &[Vec<f64>] = typed(&it.people); let _: &[f64] = typed(&it.sigma); } };
+const _: () = { fn calls(a0: &privacy::mechanism::NoisyGroups, a1: f64, a2: u32, a3: f64) -> Option<privacy::NoisyParts> { <privacy::mechanism::NoisyGroups>::part(a0, a1, a2, a3) } };
+const _: () = { fn implements(it: privacy::mechanism::NoisyGroups) -> impl Clone + Send + Sync + std::fmt::Debug { it } };
+
 use privacy::mechanism::NoisyParts as _;
 const _: () = { fn is_same(_: &privacy::mechanism::NoisyParts) { let _: std::marker::PhantomData<privacy::NoisyParts> = std::marker::PhantomData::<privacy::mechanism::NoisyParts>; } };
 

@@ -297,6 +297,9 @@ use query::rule::aggregate as _;
 use query::rule::aggregate::RULE as _;
 const _: () = { fn reads() { let _: &[query::rule::Rule] = typed(&query::rule::aggregate::RULE); } };
 
+use query::rule::all as _;
+const _: () = { fn calls() -> Vec<&'static query::rule::Rule> { query::rule::all() } };
+
 use query::rule::cells as _;
 
 use query::rule::cells::RULE as _;

@@ -331,8 +331,10 @@ const _: () = { fn implements(it: reference::Site) -> impl Clone + PartialEq + S
 use reference::SiteList as _;
 const _: () = { fn fields(it: &reference::SiteList) { let _: &[Vec<reference::Site>] = typed(&it.sites); let _: &[Vec<String>] = typed(&it.categories); } };
 const _: () = { fn calls() -> &'static reference::SiteList { <reference::SiteList>::built_in() } };
+const _: () = { fn calls(a0: &str) -> reference::SiteList { <reference::SiteList>::built_in_for(a0) } };
 const _: () = { fn calls(a0: Vec<reference::Site>) -> reference::SiteList { <reference::SiteList>::of(a0) } };
 const _: () = { fn calls(a0: &mut reference::SiteList, a1: u32, a2: String) { <reference::SiteList>::set_brand(a0, a1, a2) } };
+const _: () = { fn calls(a0: &mut reference::SiteList, a1: String, a2: String) { <reference::SiteList>::set_owner(a0, a1, a2) } };
 const _: () = { fn calls(a0: &mut reference::SiteList, a1: reference::BrandChange) { <reference::SiteList>::add_change(a0, a1) } };
 const _: () = { fn calls(a0: &mut reference::SiteList, a1: String, a2: String) { <reference::SiteList>::set_iab_code(a0, a1, a2) } };
 const _: () = { fn calls(a0: &reference::SiteList) -> reference::SiteList { <reference::SiteList>::without_changes(a0) } };
@@ -345,6 +347,7 @@ const _: () = { fn calls(a0: &reference::SiteList) -> impl Iterator<Item = u32> 
 const _: () = { fn calls(a0: &reference::SiteList, a1: u32, a2: &str) -> u32 { <reference::SiteList>::number_on(a0, a1, a2) } };
 const _: () = { fn calls<'this>(a0: &'this reference::SiteList, a1: u32) -> Option<&'this reference::Site> { <reference::SiteList>::site(a0, a1) } };
 const _: () = { fn calls<'this>(a0: &'this reference::SiteList, a1: u32) -> Option<&'this str> { <reference::SiteList>::brand_of(a0, a1) } };
+const _: () = { fn calls<'this>(a0: &'this reference::SiteList, a1: u32) -> Option<&'this str> { <reference::SiteList>::owner_of(a0, a1) } };
 const _: () = { fn calls(a0: &reference::SiteList, a1: u32) -> String { <reference::SiteList>::brand_history(a0, a1) } };
 const _: () = { fn calls(a0: &reference::SiteList) -> bool { <reference::SiteList>::has_brands(a0) } };
 const _: () = { fn calls<'this>(a0: &'this reference::SiteList) -> &'this [reference::BrandChange] { <reference::SiteList>::changes(a0) } };

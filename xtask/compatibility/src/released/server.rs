@@ -61,6 +61,7 @@ const _: () = { fn calls(a0: &server::Service, a1: &server::Visitor, a2: &server
 const _: () = { async fn calls(a0: &server::Service, a1: &server::Login, a2: axum::body::Body) { let _: error::Result<(bytes::Bytes, _), server::http::Problem> = <server::Service>::body(a0, a1, a2).await; } };
 const _: () = { fn calls(a0: &'static server::Service, a1: &server::Asker, a2: Vec<u8>) -> error::Result<axum::body::Body> { <server::Service>::delivered(a0, a1, a2) } };
 const _: () = { fn calls(a0: &server::Service, a1: &access::User) -> Option<access::Agreement> { <server::Service>::agreement(a0, a1) } };
+const _: () = {  };
 const _: () = { async fn calls<T>(a0: &'static server::Service, a1: (&server::Login, access::Act), a2: impl FnOnce(&'static engine::run::Run<'static>) -> error::Result<T> + Send + 'static) -> error::Result<T> where T: Send, T: 'static { <server::Service>::acting::<T>(a0, a1, a2).await } };
 const _: () = { async fn calls<T>(a0: &'static server::Service, a1: impl FnOnce(&'static engine::run::Run<'static>) -> error::Result<T> + Send + 'static) -> error::Result<T> where T: Send, T: 'static { <server::Service>::publicly::<T>(a0, a1).await } };
 const _: () = { async fn calls(a0: &'static server::Service, a1: &server::Asker, a2: String) -> error::Result<query::Quote> { <server::Service>::quote(a0, a1, a2).await } };
