@@ -2,19 +2,20 @@
 
 use std::collections::BTreeSet;
 use std::fs;
+use std::process::Command;
 
 use serde_json::Value;
 
 use super::World;
 use super::surface::keys;
 
-/// The first four hold statements `q1.sql`, … with what that version printed for them.
-pub const ARCHIVES: [&str; 5] =
-    ["6ff8d8f", "684ce8d6", "deb6cd6b", "968d546e", "684ce8d6-mixed-days"];
+/// The first five hold statements `q1.sql`, … with what that version printed for them.
+pub const ARCHIVES: [&str; 6] =
+    ["6ff8d8f", "684ce8d6", "deb6cd6b", "968d546e", "fc7147c7", "684ce8d6-mixed-days"];
 
 #[test]
 fn answers_and_releases_of_released_versions_are_repeated_for_nothing() {
-    for (archive, statements) in ARCHIVES.into_iter().zip([2, 4, 6, 6]) {
+    for (archive, statements) in ARCHIVES.into_iter().zip([2, 4, 6, 6, 6]) {
         let world = World::older(archive);
         world.data(&["upgrade"]);
         let spent = world.spent();
@@ -33,6 +34,38 @@ fn answers_and_releases_of_released_versions_are_repeated_for_nothing() {
         world.data(&["release", "run", "--all", "--period", "2026-10"]);
         assert_eq!(world.spent(), spent, "{archive}");
         world.data(&["ledger", "verify"]);
+    }
+}
+
+/// The state in a month of the people whose numbers are in a file of the world.
+fn states(world: &World, numbers: &str, month: &str) -> BTreeSet<String> {
+    let mut status = Command::new(env!("CARGO_BIN_EXE_quorate"));
+    status.args(["subject", "status", "--json"]).current_dir(world.path("data"));
+    let output = status.stdin(fs::File::open(world.path(numbers)).unwrap()).output().unwrap();
+    let people: Vec<Value> = serde_json::from_slice(&output.stdout).unwrap();
+    let months = people.iter().flat_map(|person| person["periods"].as_array().unwrap());
+    let of_month = months.filter(|entry| entry[0] == month);
+    of_month.map(|entry| entry[1].as_str().unwrap().to_owned()).collect()
+}
+
+/// `archive.sh` says who they are. The lists of November name those of October's files again, and no others.
+#[test]
+fn objectors_of_each_kind_stay_out_after_an_upgrade() {
+    let world = World::older("fc7147c7");
+    world.data(&["upgrade"]);
+    // A load takes only lists of the last 24 hours.
+    for list in ["lists/customers.csv", "lists/opt_out.csv"].map(|name| world.path(name)) {
+        fs::write(&list, fs::read(&list).unwrap()).unwrap();
+    }
+    fs::write(world.path("lists/_SUCCESS"), "").unwrap();
+    world.data(&["ingest", "lists", "--period", "2026-11"]);
+    fs::write(world.path("others.txt"), "001016364136223\n001019092408669\n").unwrap();
+    for month in ["2026-10", "2026-11"] {
+        assert!(states(&world, "others.txt", month).contains("counted"), "{month}");
+        for kind in ["request", "erasure", "list", "column"] {
+            let states = states(&world, &format!("objectors/{kind}.txt"), month);
+            assert!(!states.is_empty() && !states.contains("counted"), "{kind}: {states:?}");
+        }
     }
 }
 

@@ -1,13 +1,14 @@
 //! No name that a released version offered to programs is ever taken away.
 //!
 //! Each file in `tests/surface` lists those that one version added. To add one, run this test at that version with
-//! `QUORATE_SURFACE` set to the new file; `QUORATE_PROGRAM` may name its program. Before committing it, take out the keys
-//! that a new release has only with some noise, such as `left_alone`, those below `quality`, and most of `metrics.csv`.
+//! `QUORATE_SURFACE` set to the new file; `QUORATE_PROGRAM` may name its program. A new release has some keys only with
+//! some noise, so each further run takes out of the file what it does not find. Take out the rest of these by hand, such
+//! as `left_alone`, those below `quality`, and most of `metrics.csv`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::{env, fs};
 
@@ -26,10 +27,11 @@ const STORIES: &[(&str, &str)] = &[
     ("unattended", "deb6cd6b"),
     ("clustered", "deb6cd6b"),
     ("listed", "968d546e"),
+    ("estimated", "fc7147c7"),
 ];
 
 /// The commands that no story runs.
-const UNRECORDED: [&str; 12] = [
+const UNRECORDED: [&str; 13] = [
     // These print no JSON, or a schema that is recorded as `settings`.
     "completion",
     "config-schema",
@@ -42,6 +44,8 @@ const UNRECORDED: [&str; 12] = [
     "check-law",
     "mirror-check",
     "witness-monitor",
+    // This needs a day with silent places, and prints what `days accept` does.
+    "days-mark",
     // These need a run of every attack.
     "lab-evidence",
     "lab-status",
@@ -157,7 +161,7 @@ fn json(world: &World, arguments: &[&str]) -> Value {
 }
 
 fn of_program(all: &mut Surface) {
-    let worlds = ["684ce8d6", "deb6cd6b", "968d546e"].map(World::older);
+    let worlds = ["684ce8d6", "deb6cd6b", "968d546e", "fc7147c7"].map(World::older);
     let sql = "SELECT table_schema || '.' || table_name AS t, column_name AS c FROM information_schema.columns";
     for world in &worlds {
         json(world, &["upgrade"]);
@@ -212,7 +216,26 @@ fn of_source(all: &mut Surface) {
     }
 }
 
-/// Writes a record, unless it would lack the JSON of a command.
+/// The names in these records.
+fn recorded<'path>(files: impl Iterator<Item = &'path PathBuf>) -> Surface {
+    let mut all = Surface::new();
+    for text in files.map(|file| fs::read_to_string(file).unwrap()) {
+        for (what, names) in text.lines().filter_map(|line| line.split_once('\t')) {
+            all.entry(what.to_owned()).or_default().extend(names.split('\t').map(str::to_owned));
+        }
+    }
+    all
+}
+
+fn records() -> Vec<PathBuf> {
+    below(&Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/surface")).split_off(1)
+}
+
+fn has(surface: &Surface, what: &str, name: &str) -> bool {
+    surface.get(what).is_some_and(|names| names.contains(name))
+}
+
+/// Writes the names that no other record has, unless the JSON of a command is missing.
 fn record(all: &Surface, file: &Path) {
     let named = |prefix| all.keys().filter_map(move |it| it.strip_prefix::<&str>(prefix));
     for command in named("flags of quorate-").filter(|it| !UNRECORDED.contains(it)) {
@@ -222,11 +245,22 @@ fn record(all: &Surface, file: &Path) {
         assert!(is_group || named("JSON of ").any(is_run), "surface.sh does not run `{command}`");
     }
     let is_data = |path: &str| path.rsplit('.').skip(1).any(|it| TALLIES.contains(&it));
-    let line = |(what, names): (&String, &BTreeSet<String>)| {
-        names.iter().filter(|it| !is_data(it)).fold(what.clone(), |line, it| line + "\t" + it)
-            + "\n"
-    };
-    fs::write(file, all.iter().map(line).collect::<String>()).unwrap();
+    let (own, others): (Vec<_>, Vec<_>) =
+        records().into_iter().partition(|record| record.file_name() == file.file_name());
+    let (of_last_run, of_others) = (recorded(own.iter()), recorded(others.iter()));
+    let mut text = String::new();
+    for (what, names) in all {
+        let added: Vec<&str> = names
+            .iter()
+            .map(String::as_str)
+            .filter(|name| !is_data(name) && !has(&of_others, what, name))
+            .filter(|name| own.is_empty() || has(&of_last_run, what, name))
+            .collect();
+        if !added.is_empty() {
+            text.extend([what, "\t", &added.join("\t"), "\n"]);
+        }
+    }
+    fs::write(file, text).unwrap();
 }
 
 #[test]
@@ -246,15 +280,10 @@ fn every_name_of_a_released_version_is_still_there() {
         record(&now, Path::new(&file));
     }
     let (mut held, mut lost) = (0, Vec::new());
-    for file in &below(&Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/surface"))[1..] {
-        for (what, names) in
-            fs::read_to_string(file).unwrap().lines().filter_map(|it| it.split_once('\t'))
-        {
-            held += names.split('\t').count();
-            let gone =
-                names.split('\t').filter(|name| now.get(what).is_none_or(|it| !it.contains(*name)));
-            lost.extend(gone.map(|it| format!("{what}: {it}")));
-        }
+    for (what, names) in recorded(records().iter()) {
+        held += names.len();
+        let gone = names.iter().filter(|name| !has(&now, &what, name));
+        lost.extend(gone.map(|name| format!("{what}: {name}")));
     }
     assert!(held > 1_000 && lost.is_empty(), "of {held} names these are gone: {lost:#?}");
 }

@@ -248,6 +248,25 @@ listed() {
     printf 'site,category,sensitive\nshop.example,Shopping,false\n' > ../sites.csv
     json sites add ../sites.csv
     for command in update list export; do json sites $command; done
+    json upgrade --take-new --drop-prices
+}
+
+# Estimates, decisions on days, and the list of exclusions, in the folder of fc7147c7.
+estimated() {
+    quietly upgrade
+    json estimate
+    json estimate residents --place HX
+    json estimate residents --place HX --against 2026-10
+    json estimate present --place E08000033 --by daypart --period 2026-10-02 --against 2026-10-01
+    json exclusions show
+    json exclusions apply
+    json agreement check
+    json zones centres --towns 3
+    printf '1,shop-example.co.uk\n' > ../ranking.txt
+    json sites draft ../ranking.txt
+    for decision in accept skip; do json days $decision 2026-10-02; done
+    rm ../keys/exclusions
+    as ada exclusions confirm
 }
 
 "$2"
