@@ -17,6 +17,7 @@ pub(crate) mod held;
 pub(crate) mod inbox;
 pub(crate) mod life;
 pub(crate) mod loss;
+mod mass_changes;
 pub(crate) mod officers;
 pub(crate) mod own_releases;
 pub(crate) mod reason;

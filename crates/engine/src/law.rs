@@ -23,6 +23,7 @@ use planning::policy::{Approval, Policy};
 use planning::product;
 use vault::Vault;
 use vault::books::read_ledger;
+use vault::exclusions::{ChangeKind, MassChange};
 use vault::instance::Instance;
 use vault::manifest::PeriodRecord;
 
@@ -138,7 +139,7 @@ pub fn check(
     let published = published(instance, &history)?;
     let wrong = [
         uninformed(periods),
-        without_objections(periods),
+        [without_objections(periods), unheeded(&vault, today)].concat(),
         expired.into_iter().map(|it| format!("{it}; `quorate purge` removes them")).collect(),
         unassessed(policy, instance.config.synthetic),
         evidence.unmet(policy, instance.config.synthetic).into_iter().collect(),
@@ -195,6 +196,17 @@ fn uninformed(periods: &BTreeMap<String, PeriodRecord>) -> Vec<String> {
 fn without_objections(periods: &BTreeMap<String, PeriodRecord>) -> Vec<String> {
     let unknown = periods.iter().filter(|it| it.1.persons > 0 && it.1.objections_as_of.is_none());
     unknown.map(|it| format!("{}: no list of objections was loaded", it.0)).collect()
+}
+
+/// G2: objections that could not be read, objectors who cannot be found, and rows that were kept past their deadline.
+fn unheeded(vault: &Vault, today: Date) -> Vec<String> {
+    let is_unheeded = |change: &&MassChange| {
+        change.kind == ChangeKind::UnmatchedObjectors
+            || change.deadline().is_some_and(|deadline| deadline < today)
+    };
+    let changes = vault.mass_changes().filter(is_unheeded);
+    let changes = changes.map(|change| format!("mass change {} is undecided: {change}", change.id));
+    changes.chain(vault.list_state().obstacle().map(|obstacle| obstacle.cause.to_owned())).collect()
 }
 
 /// G4: the assessment is still that of the example.

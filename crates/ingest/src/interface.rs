@@ -24,7 +24,7 @@ pub use crate::sources::load_options::{DayRange, IngestOptions, Progress, Purpos
 
 // For our own programs.
 #[doc(hidden)]
-pub use crate::load::batch::ingest_on_terms;
+pub use crate::load::batch::{ingest_on_terms, take_permissions};
 #[doc(hidden)]
 pub use crate::load::reread::{Reread, reread};
 #[doc(hidden)]

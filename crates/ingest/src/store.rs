@@ -93,6 +93,7 @@ impl TryFrom<Address> for Object {
 }
 
 /// A file below a place.
+#[derive(Clone)]
 pub struct Listed {
     /// Its path below the place, with `/`.
     pub label: String,

@@ -47,11 +47,23 @@ impl PseudonymKey {
     /// # Errors
     /// As [`Self::of`].
     pub fn or_passing(instance: &Instance, period: Period) -> Result<Self> {
-        let folder = instance.keys_dir()?;
-        life::check_not_destroyed(&folder, period)?;
-        let name = format!("pseudonym-{period}.key");
-        let is_made = folder.join(&name).exists() || Mark::of(instance, &name)? == Mark::KeyLost;
-        if is_made { Self::of(instance, period) } else { Ok(Self(fresh()?)) }
+        life::check_not_destroyed(&instance.keys_dir()?, period)?;
+        Self::made_or_passing(instance, &format!("pseudonym-{period}.key"))
+    }
+
+    /// The same of the key of the objectors.
+    ///
+    /// # Errors
+    /// As [`Self::of_objectors`].
+    #[doc(hidden)]
+    pub fn of_objectors_or_passing(instance: &Instance) -> Result<Self> {
+        Self::made_or_passing(instance, "objectors.key")
+    }
+
+    fn made_or_passing(instance: &Instance, name: &str) -> Result<Self> {
+        let is_made =
+            instance.keys_dir()?.join(name).exists() || Mark::of(instance, name)? == Mark::KeyLost;
+        if is_made { marked(instance, name) } else { fresh() }.map(Self)
     }
 
     /// The key of the list of objectors, of all periods; made when it is not there.

@@ -71,6 +71,8 @@ pub mod table;
 mod today;
 #[doc(hidden)]
 pub mod topology;
+#[doc(hidden)]
+pub mod uncounted;
 pub mod visit;
 mod whole;
 pub mod zones;
@@ -87,6 +89,7 @@ use manifest::{Manifest, PeriodRecord, Stored};
 use population::Population;
 use stay::Stays;
 use table::Source;
+use uncounted::Uncounted;
 
 /// 100: the visits of a person in a day that a sum allows for.
 pub const VISITS_A_DAY_MAX: u64 = View::Visit.most_a_day(Measure::Rows);
@@ -157,6 +160,13 @@ impl Snapshot {
     #[must_use]
     pub const fn table<'table>(&'table self, path: &'table Path) -> Source<'table> {
         self.stays.table(path)
+    }
+
+    /// The persons whose stored visits no count reads, because they have withdrawn their consent; ascending.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn without_visits(&self) -> &[u32] {
+        self.stays.key.as_ref().map_or(&[], TableKeys::withheld_visits)
     }
 
     /// The sealed days of a view in the period; none for the view of people, which has no days.
@@ -321,10 +331,8 @@ impl Vault {
         })?;
         let geography = self.geography()?;
         self.manifest.check_geography(geography.hash())?;
-        let mut excluded = match &record.excluded {
-            Some(stored) => self.whole_table(stored)?.persons()?,
-            None => Vec::new(),
-        };
+        let Uncounted { dropped: mut excluded, without_visits, .. } =
+            self.uncounted(period, record)?;
         let guests = record.guests.iter().map(|it| guests::of(&self.whole_table(it)?));
         let mut guests = guests.collect::<Result<Vec<_>>>()?.concat();
         guests.retain(|it| excluded.binary_search(&it.0).is_err());
@@ -349,7 +357,7 @@ impl Vault {
                 months_linked: record.months_linked,
                 days: self.days(&self.record(period).stay)?,
                 guests,
-                key: Some(TableKeys::read(&self.keys, period)?),
+                key: Some(TableKeys::read(&self.keys, period)?.withholding(without_visits)),
                 masts: record.masts.as_ref().map(|it| self.whole(it)).transpose()?,
                 zone: self.zone.clone(),
             },

@@ -1,7 +1,7 @@
 //! Moves a data folder forward to this program's format, in place.
 //!
 //! Each step replaces whole files atomically, may be repeated, and leaves a folder that the earlier program still reads
-//! (except for encrypted tables and sensitive places and sites, which it refuses as damaged). The new number is written last. So a crash leaves the old format, and the next attempt starts again.
+//! (except for encrypted tables and exclusions, which it refuses as damaged). The new number is written last. So a crash leaves the old format, and the next attempt starts again.
 //! No step changes a charge, a released number, a stored answer or a policy: the ledger holds their digests.
 
 use std::fs;
@@ -38,7 +38,7 @@ struct Step {
 }
 
 /// The steps of all formats, in order. The caller holds the vault's lock.
-const STEPS: [Step; 8] = [
+const STEPS: [Step; 9] = [
     Step {
         to: 4,
         what: "write the ledger's anchor and checkpoint again, with the sums that a restore needs",
@@ -79,6 +79,11 @@ const STEPS: [Step; 8] = [
         to: 8,
         what: "leave the sites that you marked as sensitive out of all months; `quorate exclusions show` shows the result",
         run: vault::markings::number_earlier_markings,
+    },
+    Step {
+        to: 9,
+        what: "note the months that are loaded; the next list of customers gives their objectors lasting names",
+        run: vault::exclusions::note_months_of_format_8,
     },
 ];
 

@@ -27,7 +27,7 @@ pub struct Journal {
     pub last_success: Option<Timestamp>,
     /// What was loaded, by its folder.
     pub loaded: BTreeMap<String, Loaded>,
-    /// The delivery whose opt-out list was last applied to earlier months.
+    /// The delivery whose opt-out list an earlier version last applied to earlier months. Every load now does that.
     pub objections: Option<Loaded>,
     /// What the newest run could not load.
     pub refused: Vec<Refused>,

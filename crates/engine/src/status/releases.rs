@@ -589,6 +589,8 @@ impl<'own> Judge<'own> {
             if is_free { ReleaseState::Due } else { ReleaseState::Propose }
         } else if let Some(left_out) = self.left_out(own, period)? {
             left_out
+        } else if let Err(code) = self.vault.check_mass_changes(period, own.product.view) {
+            ReleaseState::Refused { code }
         } else {
             self.approved(own.product.name, period)?
         })

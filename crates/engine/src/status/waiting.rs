@@ -108,6 +108,7 @@ pub(super) fn of(
         .filter(|left| matches!(left.why, WhyLeftOut::Doubtful(_)))
         .map(|left| left.day)
         .collect();
+    all.extend(of_mass_changes(vault, today));
     // A doubtful day is one matter, however many products wait for it.
     let is_explained = |release: &&Release| {
         let ReleaseState::Undecided { days } = &release.state else { return false };
@@ -159,6 +160,28 @@ pub(super) fn of(
         all.push(Who::Officer.has(format!("{it} is frozen"), remedy));
     }
     Ok(all)
+}
+
+/// A matter for each mass change. In the last days before its rows must be gone, the engineer hears of it too.
+fn of_mass_changes(vault: &Vault, today: Date) -> Vec<Waiting> {
+    let mut all = Vec::new();
+    for change in vault.mass_changes() {
+        all.push(
+            Who::Officer.has(format!("mass change {}: {change}", change.id), change.choices()),
+        );
+        if let Some(deadline) =
+            change.deadline().filter(|day| (*day - today).get_days() < LAST_DAYS)
+        {
+            all.push(Who::Engineer.has(
+                format!(
+                    "the legal deadline for deleting the rows of mass change {} is {deadline}",
+                    change.id
+                ),
+                "ask an officer to decide on it now",
+            ));
+        }
+    }
+    all
 }
 
 /// A matter for each run of days with one kind of doubt, with a command for each choice.

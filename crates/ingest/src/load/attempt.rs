@@ -1,9 +1,7 @@
 //! Stages and commits a batch, and saves what can be saved of one that is refused because of a list.
 //!
-//! If other lists can serve its days, the refused list is set aside, and the batch is loaded without it. Otherwise the
-//! batch waits, but never its objections: they are loaded as a batch of their own.
-
-use std::cell::Cell;
+//! If other lists can serve its days, the refused list is set aside, and the batch is loaded without it. Its objections were
+//! taken before (`permissions.rs`).
 
 use error::{Kind, Result};
 use jiff::Timestamp;
@@ -15,11 +13,12 @@ use vault::list_history::Effect;
 use vault::markings::Concerned;
 use vault::{Vault, ranges};
 
-use crate::checks::{column_contract, disk_space, objection_age, subscriber_column};
+use crate::checks::{column_contract, disk_space, subscriber_column};
 use crate::load::list_versions::Lists;
+use crate::load::permissions::Taken;
 use crate::load::steps::{Load, Setting};
 use crate::record::schema::Class;
-use crate::removal::exclusions::{EarlierObjections, MonthObjections};
+use crate::removal::exclusions::{Joining, changed_months};
 use crate::reports::load_report::IngestReport;
 use crate::reports::quality_page;
 use crate::reports::quarantine::Quarantine;
@@ -36,6 +35,8 @@ pub struct Attempt<'door> {
     pub vault: &'door Vault,
     pub declaration: Declaration,
     pub terms: Terms<'door>,
+    /// What its files say about who may be counted.
+    pub permissions: &'door Taken,
     /// When the newest source that says who objects was written.
     pub as_of: Option<Timestamp>,
     /// The batch whose quarantined rows are read.
@@ -54,8 +55,7 @@ impl Attempt<'_> {
     /// Why it is refused.
     pub fn run(mut self, progress: &mut dyn FnMut(Progress<'_>)) -> Result<IngestReport> {
         loop {
-            let is_held = Cell::new(false);
-            let outcome = self.clone().load(&is_held, progress);
+            let outcome = self.clone().load(progress);
             let refusal = match &outcome {
                 Ok(IngestReport { refused: Some(refusal), .. }) => refusal.clone(),
                 Err(cause) if cause.kind() == Kind::Input => cause.to_string(),
@@ -64,18 +64,10 @@ impl Attempt<'_> {
             let blamed = self.list_named_in(&refusal);
             let Some(class) = blamed.filter(|class| self.lists.of_class(*class).1.is_dispensable)
             else {
-                let waits = is_held.get() || blamed.is_some() && self.terms.is_unattended;
-                if waits && self.terms.options.purpose == Purpose::Load {
-                    self.load_objections(is_held.get() || blamed == Some(Class::Cells), progress)?;
-                }
                 return outcome;
             };
             self.lists.note_effect(class, Effect::SetAside);
-            let list: Vec<SourceFile> =
-                self.files.extract_if(.., |file| file.mapping.class == class).collect();
-            if class == Class::Customers && is_held.get() {
-                self.lists.objections_only.extend(list);
-            }
+            self.files.retain(|file| file.mapping.class != class);
             self.report.warnings.push(format!(
                 "the list of {} was set aside, since a newer one is loaded; alone it gives {}",
                 class.name(),
@@ -95,39 +87,13 @@ impl Attempt<'_> {
         named.map(|file| file.mapping.class)
     }
 
-    /// Loads the lists of objections, and those in the customer files if these can be read.
-    fn load_objections(
-        mut self,
-        with_customers: bool,
-        progress: &mut dyn FnMut(Progress<'_>),
-    ) -> Result<()> {
-        let period = self.declaration.period;
-        let customers = self
-            .files
-            .extract_if(.., |file| with_customers && file.mapping.class == Class::Customers);
-        self.lists =
-            Lists { objections_only: customers.collect(), ..Lists::of(self.vault, period, &[]) };
-        self.files.retain(|file| file.mapping.class == Class::OptOut);
-        self.as_of = objection_age::as_of(&self.files, self.vault.record(period).objections_as_of);
-        self.declaration = Declaration { period, days: None, replaces: false };
-        self.report = IngestReport {
-            batch: random_name()?,
-            period: period.to_string(),
-            ..IngestReport::default()
-        };
-        self.load(&Cell::new(false), progress).map(drop)
-    }
-
-    fn load(
-        self,
-        is_held: &Cell<bool>,
-        progress: &mut dyn FnMut(Progress<'_>),
-    ) -> Result<IngestReport> {
+    fn load(self, progress: &mut dyn FnMut(Progress<'_>)) -> Result<IngestReport> {
         let Self {
             instance,
             vault,
             declaration,
             terms,
+            permissions: taken,
             as_of,
             waiting,
             mut files,
@@ -156,22 +122,27 @@ impl Attempt<'_> {
             waiting: waiting.map(|it| it.batch.clone()),
             lists,
             accepted: terms.accepted,
-            is_held,
+            refusal: taken.refusal(),
         };
         let mut exclusions = ExclusionList::read(instance, vault)?;
-        let objected = MonthObjections::of(&mut exclusions.entries, period);
-        let mut earlier = EarlierObjections::before(instance, vault, period)?;
-        let (mut manifest, book) = Load::begin(setting, objected, &mut earlier, progress)?.run(
+        let has_customers =
+            files.iter().any(|file| file.is_list() && file.mapping.class == Class::Customers);
+        let stored = exclusions.entries.people.clone();
+        let mut permissions =
+            taken.for_batch(instance, vault, stored, has_customers.then_some(period), purpose)?;
+        let (mut manifest, book) = Load::begin(setting, &mut permissions, progress)?.run(
             &files,
             &mut side_files,
             &mut report,
         )?;
-        // A held batch is tried every night, and its objections are new only once.
-        let pseudonyms = manifest.periods.get(&report.period).map(|record| &record.pseudonyms);
-        if purpose == Purpose::Load
-            && (has_news || pseudonyms != Some(&vault.record(period).pseudonyms))
-        {
-            earlier.apply(instance, vault, &batch, &mut exclusions.entries, &mut manifest)?;
+        if purpose == Purpose::Load && has_news {
+            // The batch may have found new names of objectors, which other months have too.
+            let mut others =
+                changed_months(vault, &exclusions.entries.people, &permissions.record)?;
+            others.retain(|other| *other != period);
+            exclusions.entries.people = permissions.record;
+            let joining = Joining { instance, vault, batch: &batch, name: random_name()? };
+            joining.months(&others, &mut exclusions.entries.people, &mut manifest)?;
             // The rejected rows of a day that is read again are in quarantine under their first batch.
             if !is_rereading {
                 // Before the commit: a crash in between leaves row locations that the next load writes again.

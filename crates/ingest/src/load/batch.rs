@@ -1,13 +1,13 @@
 //! The entries of a load, and its course from the sources to the report.
 //!
-//! (1) Lock the vault and remove what a killed batch left. (2) Find the files and check each against its mapping.
-//! (3) Determine the period and its days; skip files that are already loaded. (4) Load objections, customers and places.
-//! (5) Pseudonymise, reduce and sort events and web records, and seal them by day. (6) Commit. A batch that fails
-//! leaves nothing behind.
+//! (1) Lock the vault, and take the objections and withdrawals of the sources. (2) Remove what a killed batch left; find the
+//! files and check each against its mapping. (3) Determine the period and its days; skip files that are already loaded.
+//! (4) Load customers and places. (5) Pseudonymise, reduce and sort events and web records, and seal them by day.
+//! (6) Commit. A batch that fails leaves nothing behind but the first step.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
-use error::{Code, Error, Result};
+use error::{Code, Error, Kind, Result};
 use jiff::Timestamp;
 use publication::Period;
 use vault::Vault;
@@ -19,8 +19,9 @@ use vault::manifest::PeriodRecord;
 
 use crate::checks::objection_age;
 use crate::load::attempt::Attempt;
-use crate::load::file_choice::{Scope, choose, of_month, single_files, take_loaded, with_rows};
+use crate::load::file_choice::{Scope, choose, of_month, take_loaded, with_rows};
 use crate::load::list_versions::{Arrival, Lists};
+use crate::load::permissions::{self, Outcome, Source, Taken};
 use crate::mapping::folder::mappings;
 use crate::record::schema::Class;
 use crate::removal::exclusions;
@@ -37,8 +38,8 @@ use crate::store::Stores;
 
 /// Loads `sources` (folders with `_SUCCESS`, or single files) into the vault.
 ///
-/// Guarantee: when this returns, either everything is loaded or nothing is, except for the objections of a batch that
-/// waits for a decision; loading the same files again changes
+/// Guarantee: when this returns, either everything is loaded or nothing is, except for objections and withdrawals of
+/// consent, which hold in any case; loading the same files again changes
 /// nothing; a plan reads and checks everything and leaves the instance as it was. The raw ids of the files are nowhere
 /// in the instance.
 ///
@@ -89,8 +90,9 @@ pub fn ingest_on_terms(
 ) -> Result<()> {
     let options = &terms.options;
     let is_said = options.period.is_some() || options.days.is_some() || options.replace.is_some();
+    // Sources whose months cannot be told are refused by the load, after it has taken their objections.
     let (months, notes) =
-        if is_said { Default::default() } else { months_of(instance, sources, clock)? };
+        if is_said { None } else { months_of(instance, sources, clock).ok() }.unwrap_or_default();
     let Some(last) = months.last().filter(|_| months.len() > 1) else {
         return hear(take_in(instance, sources, terms, Scope::Whole, clock, progress)?);
     };
@@ -158,8 +160,92 @@ fn take_in(
     clock: &dyn Clock,
     progress: &mut dyn FnMut(Progress<'_>),
 ) -> Result<IngestReport> {
-    let (started, options) = (clock.now(), &terms.options);
     let _lock = VaultLock::take(instance)?;
+    let (started, source) =
+        (clock.now(), Source { paths: sources, options: terms.options, is_growing: false });
+    let taken = match scope {
+        // The objections of these files were taken with their first load.
+        Scope::Waiting(_) => Taken::default(),
+        _ => permissions::take(instance, source, terms.objections_from, started)?,
+    };
+    let delivery = Delivery { instance, sources, terms, permissions: &taken, started };
+    let loaded = load(&delivery, scope, clock, progress);
+    let (outcome, names_list) = match &loaded {
+        _ if terms.options.purpose == Purpose::Plan => return loaded,
+        Ok(_) => (Outcome::Loaded, false),
+        Err(cause) if cause.kind() == Kind::Fault => return loaded,
+        Err(cause) => {
+            let is_named =
+                |list: &PathBuf| cause.to_string().contains(&format!("where: {}", list.display()));
+            let outcome = if cause.code() == Code::I27 { Outcome::Held } else { Outcome::Refused };
+            (outcome, taken.lists.iter().any(is_named))
+        }
+    };
+    let is_list_refused =
+        names_list || outcome != Outcome::Loaded && fails_alone(instance, &taken, clock);
+    taken.conclude(instance, outcome, is_list_refused)?;
+    loaded
+}
+
+/// Takes the objections and withdrawals of a folder that is not loaded, and returns warnings. In one that `is_growing`, only
+/// files that have not been written to for an hour are read.
+///
+/// # Errors
+/// `I43` while an ingest runs; an error of the mappings; a fault of the machine.
+#[doc(hidden)]
+pub fn take_permissions(
+    instance: &Instance,
+    folder: &Path,
+    is_growing: bool,
+    clock: &dyn Clock,
+) -> Result<Vec<String>> {
+    let _lock = VaultLock::take(instance)?;
+    let source =
+        Source { paths: &[folder.to_owned()], options: IngestOptions::default(), is_growing };
+    let mut taken = permissions::take(instance, source, &[], clock.now())?;
+    let (warnings, is_list_refused) =
+        (std::mem::take(&mut taken.warnings), fails_alone(instance, &taken, clock));
+    taken.conclude(instance, Outcome::Refused, is_list_refused).map(|()| warnings)
+}
+
+/// Whether the lists of objections of a refused delivery fail their own checks, against the customers of the newest month.
+fn fails_alone(instance: &Instance, taken: &Taken, clock: &dyn Clock) -> bool {
+    if taken.lists.is_empty() || taken.newest_month.is_none() {
+        return false;
+    }
+    let options = IngestOptions {
+        period: taken.newest_month,
+        purpose: Purpose::Plan,
+        ..IngestOptions::default()
+    };
+    let lists = Delivery {
+        instance,
+        sources: &taken.lists,
+        terms: options.into(),
+        permissions: &Taken::default(),
+        started: clock.now(),
+    };
+    !load(&lists, Scope::Whole, clock, &mut |_| ()).is_ok_and(|plan| plan.refused.is_none())
+}
+
+/// Sources whose permissions were taken.
+struct Delivery<'caller> {
+    instance: &'caller Instance,
+    sources: &'caller [PathBuf],
+    terms: Terms<'caller>,
+    permissions: &'caller Taken,
+    started: Timestamp,
+}
+
+/// Loads the rest of a delivery; the caller holds the lock of the vault.
+fn load(
+    delivery: &Delivery<'_>,
+    scope: Scope,
+    clock: &dyn Clock,
+    progress: &mut dyn FnMut(Progress<'_>),
+) -> Result<IngestReport> {
+    let &Delivery { instance, sources, terms, permissions, started } = delivery;
+    let options = &terms.options;
     let open = if options.purpose == Purpose::Load { exclusions::open } else { exclusions::read };
     let (vault, _) = open(instance)?;
     sweep(instance, vault.manifest(), WhileRead::Leave)?;
@@ -191,9 +277,7 @@ fn take_in(
     let period = declaration.period;
     let record = vault.record(period);
     let mut lists = Lists::of(&vault, period, &mappings);
-    lists.objections_only = single_files(instance, &stores, terms.objections_from, &mappings)?;
-    let as_of = objection_age::as_of(&lists.objections_only, record.objections_as_of);
-    let as_of = objection_age::as_of(&files, as_of);
+    let as_of = objection_age::as_of(&files, vault.objections_as_of().max(permissions.as_of()));
     let (mut new, mut already) = choose(files, &declaration, &scope, (&vault, &mappings))?;
     let arrival = Arrival {
         declaration: &declaration,
@@ -212,7 +296,7 @@ fn take_in(
     }
     let already = already.into_iter().map(|it| it.label);
     let mut report = IngestReport {
-        warnings: notes,
+        warnings: [permissions.warnings.clone(), notes].concat(),
         batch: batch_id(&declaration, &new, &record),
         period: period.to_string(),
         files_already_loaded: already.chain(known_files.into_iter().map(|it| it.0.label)).collect(),
@@ -239,6 +323,7 @@ fn take_in(
             vault,
             declaration,
             terms,
+            permissions,
             as_of,
             waiting,
             files: new,

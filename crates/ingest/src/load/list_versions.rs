@@ -29,8 +29,6 @@ pub struct Lists {
     pub customers: Standing,
     /// What its list of cells may change.
     pub cells: Standing,
-    /// Customer files of which only the objections are taken.
-    pub objections_only: Vec<SourceFile>,
     /// Whether the batch reads loaded days again from their recorded files.
     pub is_rereading: bool,
 }
@@ -80,7 +78,7 @@ impl Lists {
             }
         }
         let (customers, cells) = Default::default();
-        Self { history, customers, cells, objections_only: Vec::new(), is_rereading: false }
+        Self { history, customers, cells, is_rereading: false }
     }
 
     /// Records the files of a class as a version, unless it is known; returns those that need not be read.

@@ -20,6 +20,7 @@ use vault::{Vault, spans};
 
 use crate::load::attempt::Attempt;
 use crate::load::list_versions::Lists;
+use crate::load::permissions::Taken;
 use crate::mapping::Mapping;
 use crate::record::calendar::{days_where, sealed_days};
 use crate::record::schema::Class;
@@ -137,6 +138,7 @@ fn replace(instance: &Instance, class: Class, days: DayRange) -> Result<()> {
         vault: &vault,
         declaration: Declaration { period, days: Some(days), replaces: true },
         terms: Terms::default(),
+        permissions: &Taken::default(),
         as_of: vault.record(period).objections_as_of,
         waiting: None,
         files,

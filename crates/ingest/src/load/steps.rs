@@ -3,7 +3,6 @@
 //! Places and cells first; then objections, so that nobody who objected is ever loaded; then people, then what people
 //! did. Each step stages its files and records them in the period's record.
 
-use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -17,7 +16,7 @@ use crate::checks::column_contract::Contracts;
 use crate::checks::objection_matches::Listed;
 use crate::load::list_versions::Lists;
 use crate::people::customers::Exclusions;
-use crate::people::objectors::Objectors;
+use crate::people::permissions::Permissions;
 use crate::people::pseudonym::Pseudonymiser;
 use crate::people::register::Register;
 use crate::people::roster::{DaysByClass, Excluded, People};
@@ -30,7 +29,7 @@ use crate::record::calendar::Calendar;
 use crate::record::coordinates::Locator;
 use crate::record::schema::Class;
 use crate::record::subscriber_id::IdReader;
-use crate::removal::exclusions::{EarlierObjections, MonthObjections};
+use crate::removal::exclusions::{MonthObjections, restrict};
 use crate::reports::batch_tallies::{AllOut, Book};
 use crate::reports::load_report::IngestReport;
 use crate::seal::intake::{Intake, SealedSet};
@@ -84,16 +83,14 @@ pub struct Load<'door> {
     ids: IdReader,
     pseudonymiser: Pseudonymiser,
     keys: TableKeys,
-    objectors: Objectors,
-    /// The month's part of the list of exclusions.
-    month_objections: MonthObjections<'door>,
-    earlier_objections: &'door mut EarlierObjections,
+    permissions: &'door mut Permissions,
     listed: Listed,
     lists: Lists,
     /// What the batch's lists change too much of.
     mass_changes: BTreeMap<Class, String>,
     accepted: Option<&'door str>,
-    is_held: &'door Cell<bool>,
+    /// Why the batch's customers wait for an officer.
+    refusal: Option<Error>,
     people: People<'door>,
     record: PeriodRecord,
     manifest: Manifest,
@@ -159,8 +156,8 @@ pub struct Setting<'door> {
     pub lists: Lists,
     /// Why the operator accepts changes that would wait for a decision.
     pub accepted: Option<&'door str>,
-    /// Set if the batch is refused for such a change.
-    pub is_held: &'door Cell<bool>,
+    /// Why its customers wait for an officer, whatever the operator accepts.
+    pub refusal: Option<Error>,
 }
 
 impl<'door> Load<'door> {
@@ -170,8 +167,7 @@ impl<'door> Load<'door> {
     /// A fault when the vault cannot be read.
     pub fn begin(
         setting: Setting<'door>,
-        month_objections: MonthObjections<'door>,
-        earlier_objections: &'door mut EarlierObjections,
+        permissions: &'door mut Permissions,
         progress: &'door mut dyn FnMut(Progress<'_>),
     ) -> Result<Self> {
         let Setting {
@@ -185,7 +181,7 @@ impl<'door> Load<'door> {
             waiting,
             lists,
             accepted,
-            is_held,
+            refusal,
         } = setting;
         let period = declaration.period;
         let geography = vault.geography()?;
@@ -200,6 +196,8 @@ impl<'door> Load<'door> {
             Purpose::Load => PseudonymKey::of(instance, period),
             Purpose::Plan => PseudonymKey::or_passing(instance, period),
         }?;
+        let pseudonymiser = Pseudonymiser::of_month(&key, vault, period);
+        permissions.namer.include(instance, period, pseudonymiser.clone())?;
         let keys = table_keys(instance, vault, period, purpose)?;
         let register = Register::read(&vault.tables(&record.pseudonyms)?)?;
         let excluded = Excluded::read(vault, &record)?;
@@ -221,16 +219,14 @@ impl<'door> Load<'door> {
             progress,
             geography,
             ids,
-            pseudonymiser: Pseudonymiser::new(&key),
+            pseudonymiser,
             keys: keys.clone(),
-            objectors: Objectors::read(vault, instance)?,
-            month_objections,
-            earlier_objections,
+            permissions,
             listed: Listed::default(),
             lists,
             mass_changes: BTreeMap::new(),
             accepted,
-            is_held,
+            refusal,
             people: People::new(batch, (period, keys, sectors), (register, excluded), loaded),
             record,
             manifest,
@@ -253,7 +249,6 @@ impl<'door> Load<'door> {
     ) -> Result<(Manifest, Book)> {
         let of = |class| files.iter().filter(move |it| it.mapping.class == class);
         let (customers_before, persons_before) = (self.record.customers(), self.record.persons);
-        let objected_before = self.record.objected;
         self.zones(of(Class::Zones))?;
         self.side_step(Class::Holidays, files, side_files, |load, own| {
             load.holidays(own.iter().copied())
@@ -274,11 +269,9 @@ impl<'door> Load<'door> {
         let new_cells = (self.record.cells.len() > lists_before).then_some(&cells);
         let built = self.with_new_masts(new_cells, |load| {
             load.objections(of(Class::OptOut))?;
-            load.objections_of_customers(&postcodes)?;
             load.customers(of(Class::Customers), &postcodes, report)
         })?;
         report.warnings.extend(self.moved()?);
-        report.warnings.extend(self.carried_before(objected_before)?);
         let first = (persons_before, customers_before == 0);
         report.warnings.extend(self.earlier_homes(of(Class::Customers), first)?);
         self.people_of_rows(of(Class::Events).chain(of(Class::Web)))?;
@@ -562,14 +555,19 @@ impl<'door> Load<'door> {
             SealedSet { days, replaced, gone: self.calendar.set(is_gone) }
         };
         let (presence, visit) = (sealed(|it| &it.presence), sealed(|it| &it.visit));
+        let record = &mut self.permissions.record;
+        restrict(&mut self.people, self.period, record, &self.record, &mut self.lists.history);
         let register = self.people.seal(&mut self.record)?;
-        self.month_objections.note_objected(&register);
+        MonthObjections::of(record, self.period).note_objected(&register);
+        let withdrawals = self.people.excluded.withdrawals.iter();
+        let void_days = withdrawals.map(|(person, days)| (*person, days.void_days)).collect();
         self.instance.config.check_memory(register.bytes())?;
         Ok(Intake {
             ids: self.ids.clone(),
             pseudonymiser: self.pseudonymiser.clone(),
             register,
             excluded: self.people.excluded.to_delete(),
+            void_days,
             days_without_list: self.lists.days_without_customers(),
             guests: self.guest_ordinals()?,
             calendar: Arc::clone(&self.calendar),

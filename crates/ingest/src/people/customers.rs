@@ -18,8 +18,9 @@ use reference::{AgeBand, Gender};
 use roaring::{RoaringBitmap, RoaringTreemap};
 
 use crate::mapping::Mapping;
+use crate::people::customer_row::contract;
 use crate::people::holders::Holders;
-use crate::people::objectors::Objectors;
+use crate::people::permissions::Permissions;
 use crate::people::pseudonym::{Mark, Pseudonymiser, mark_of_account, mark_of_user};
 use crate::people::register::{Holding, Register, Status, overlap};
 use crate::people::roster::{Changes, Excluded, Target};
@@ -113,8 +114,8 @@ pub struct Customers<'door> {
     pub excluded: &'door Excluded,
     /// Sectors of postcodes.
     pub postcodes: &'door Postcodes,
-    /// Who objected for good.
-    pub objectors: &'door Objectors,
+    /// Who may be counted.
+    pub permissions: &'door Permissions,
     /// The period.
     pub period: Period,
     /// Its days.
@@ -139,7 +140,6 @@ impl Customers<'_> {
             let sim = self.sim(chunk, row, mapping);
             refused.extend(sim.is_err().then_some(row));
             if let Some(sim) = tally.add(number, sim) {
-                tally.consenting += u64::from(sim.consent);
                 if tally.phone_numbers.of < NUMBERS_LOOKED_AT
                     && let Ok(id) =
                         self.ids.read(text_of(chunk.text(customers::SUBSCRIBER_ID), row))
@@ -169,32 +169,18 @@ impl Customers<'_> {
         Ok(refused.into_iter().flat_map(|row| self.objecting(chunk, row, mapping)).collect())
     }
 
-    /// The pseudonyms that newly object in a row of a list that is not loaded.
-    ///
-    /// The list's accounts may be wrong, so a number that leads to a person stands for that person alone.
-    pub fn new_objection(&self, chunk: &Chunk, row: usize, mapping: &Mapping) -> Vec<u128> {
-        let mut names = self.objecting(chunk, row, mapping);
-        if !names.is_empty()
-            && let Ok(sim) = self.sim(chunk, row, mapping)
-        {
-            let known = self.register.find(sim.subscriber);
-            if self.is_out(&sim) {
-                names.clear();
-            } else if sim.tenure.1 < FIRST_DAY {
-                // In this month the number is somebody else's.
-                names.retain(|name| sim.opt_out && *name != sim.subscriber);
-            } else if known.iter().any(|(_, status)| status.holder().is_some()) {
-                names.retain(|name| *name == sim.subscriber);
-            }
-        }
-        names
-    }
-
     /// Whether an objection is already applied to every day of a SIM's contract.
     fn is_out(&self, sim: &Sim) -> bool {
         let mut known = self.register.find(sim.subscriber);
         known.retain(|&(tenure, _)| overlap(tenure, sim.tenure));
         !known.is_empty() && known.iter().all(|(_, status)| *status == Status::OUT)
+    }
+
+    /// Whether the user of a row's number has objected for good, in the row or before.
+    fn objects(&self, chunk: &Chunk, row: usize, number: &SubscriberId<'_>) -> bool {
+        flag_of(chunk.flag(customers::OPT_OUT), row) == Some(true)
+            && self.permissions.is_settled(number)
+            || self.permissions.excludes(number, contract(chunk, row), self.period)
     }
 
     /// The number of a row whose user objects, there or on a list, and the account if the user holds it: an objection counts whatever
@@ -204,8 +190,7 @@ impl Customers<'_> {
             return Vec::new();
         };
         let subscriber = self.pseudonymiser.subscriber(&id);
-        let objects = flag_of(chunk.flag(customers::OPT_OUT), row) == Some(true)
-            || self.objectors.hold(&id)
+        let objects = self.objects(chunk, row, &id)
             || self.register.find(subscriber).last().is_some_and(|it| it.1.objected());
         if !objects {
             return Vec::new();
@@ -231,10 +216,7 @@ impl Customers<'_> {
         let account = self.ids.account(account)?;
         let flag = |field: FlagField| flag_of(chunk.flag(field), row);
         let holder = flag(customers::USER_IS_HOLDER).unwrap_or(true);
-        // A person who objected with another number, or a former one, is the holder of the same account.
         let own = account.as_ref().filter(|_| holder);
-        let objected =
-            self.objectors.hold(&id) || own.is_some_and(|it| self.objectors.hold_account(it));
         let year = value_of(chunk.integer(customers::BIRTH_YEAR), row)
             .and_then(|it| u16::try_from(it).ok());
         let is_later = |it: &u16| i32::from(*it) > i32::from(self.period.first_day().year());
@@ -282,7 +264,7 @@ impl Customers<'_> {
             tenure,
             // A missing value counts against loading: it may hide one more person, or an objection.
             holder,
-            opt_out: objected || flag(customers::OPT_OUT) == Some(true),
+            opt_out: self.objects(chunk, row, &id),
             is_unanswered: flag(customers::OPT_OUT).is_none(),
             consent: flag(customers::CONSENT_VAS).unwrap_or(false),
             doubt,

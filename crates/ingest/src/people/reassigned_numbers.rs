@@ -35,8 +35,6 @@ pub struct Moved {
     pub new_holders: RoaringBitmap,
     /// How many numbers of counted people lose some day of the month.
     pub contracts_cut: u64,
-    /// How many numbers lose their consent for some day.
-    pub consents_lost: u64,
 }
 
 /// The extent of one kind of change.
@@ -76,7 +74,7 @@ impl Moved {
             return;
         }
         let (mut came, mut reassigned, mut other_consent) = (0, 0, 0);
-        let (mut is_cut, mut loses_consent) = (false, false);
+        let mut is_cut = false;
         for number in FIRST_DAY..64 {
             let (was, is, day) = (status_on(before, number), status_on(now, number), 1 << number);
             self.new_holders.extend(is.holder().filter(|_| !has_day(was, is)));
@@ -84,7 +82,6 @@ impl Moved {
                 (None, None) => {}
                 (Some(person), Some(successor)) if person == successor => {
                     other_consent |= if was == is { 0 } else { day };
-                    loses_consent |= was.consents() && !is.consents();
                 }
                 (Some(person), successor) => {
                     if day & self.loaded != 0 && (successor.is_some() || is == Status::BETWEEN) {
@@ -109,7 +106,6 @@ impl Moved {
         self.reassigned.add(reassigned, self.loaded);
         self.other_consent.add(other_consent, self.loaded);
         self.contracts_cut += u64::from(is_cut);
-        self.consents_lost += u64::from(loses_consent);
         self.numbers += u64::from(came > 0);
         self.came |= came;
     }

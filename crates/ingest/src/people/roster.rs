@@ -28,7 +28,7 @@ use vault::table::{self, Table, TableWriter};
 mod excluded;
 mod revision;
 
-pub use excluded::{DaysByClass, Excluded};
+pub use excluded::{DaysByClass, Excluded, Withdrawal};
 pub use revision::Authority;
 use revision::Revision;
 
@@ -207,17 +207,25 @@ impl<'batch> People<'batch> {
         self.excluded.objected |= merged;
         self.excluded.children -= &self.excluded.objected;
         self.excluded.suspended -= self.excluded.to_delete();
+        self.excluded.pending -= self.excluded.to_delete();
         self.excluded.changed_hands &= &self.excluded.suspended;
-        if self.excluded != self.excluded_before {
+        if self.has_changed() {
             let stem = format!("{}/suppressed-{}", self.period, record.batches.len());
             let leaves_nothing_to_purge = record.compacted == record.excluded
-                && self.excluded.to_delete() == self.excluded_before.to_delete();
+                && self.excluded.to_delete() == self.excluded_before.to_delete()
+                && self.excluded.days_to_delete().is_empty();
             record.excluded = self.excluded.write(self.batch, &stem, &self.keys)?;
             if leaves_nothing_to_purge {
                 record.compacted.clone_from(&record.excluded);
             }
         }
         Ok(std::mem::take(&mut self.register))
+    }
+
+    /// Whether counts leave out other persons or rows than before this batch.
+    #[must_use]
+    pub fn has_changed(&self) -> bool {
+        self.excluded != self.excluded_before
     }
 
     /// How many persons were counted before this batch, and are excluded now without having objected.

@@ -54,8 +54,6 @@ pub struct Tally {
     /// Phone numbers among the first ids of customers, and how many of them belong to the country that ids are read
     /// for.
     pub phone_numbers: Share,
-    /// Customers who consent.
-    pub consenting: u64,
     /// Customers with a postcode that lies in no zone.
     pub homes_unknown: u64,
     /// How many digits such a postcode would have with its leading zeros, where that would find its zone.
@@ -409,7 +407,6 @@ impl Tally {
         self.hours |= other.hours;
         self.phone_numbers.part += other.phone_numbers.part;
         self.phone_numbers.of += other.phone_numbers.of;
-        self.consenting += other.consenting;
         self.homes_unknown += other.homes_unknown;
         self.midnights += other.midnights;
         self.at_home += other.at_home;

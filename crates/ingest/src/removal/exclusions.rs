@@ -6,28 +6,29 @@
 use std::collections::BTreeSet;
 
 use error::{Result, io_error};
+use jiff::Timestamp;
 use publication::Period;
 use reference::SensitivePlace;
 use vault::Vault;
 use vault::batch::{Batch, sweep};
-use vault::exclusions::{Entries, ExclusionList};
+use vault::exclusions::{Decision, ExclusionList, MonthRestrictions, PeopleRecord};
 use vault::instance::Instance;
+use vault::keys::life;
 use vault::keys::{Kept, random_name};
 use vault::lock::{VaultLock, WhileRead};
-use vault::manifest::{Manifest, PeriodRecord};
+use vault::manifest::Manifest;
 use vault::sensitive::Shutter;
 
-use crate::people::objectors::Objectors;
-use crate::people::register::{Register, Status};
+use crate::people::register::Register;
 use crate::people::roster::{Excluded, People};
 use crate::record::subscriber_id::IdReader;
 use crate::removal::retention::remove_excluded;
 
-mod earlier;
 mod objections;
+mod restrictions;
 
-pub(crate) use earlier::EarlierObjections;
 pub(crate) use objections::MonthObjections;
+pub(crate) use restrictions::restrict;
 
 /// Where format 7 kept the places of `quorate sensitive add`.
 const PLACES_OF_FORMAT_7: &str = "sensitive-places.json";
@@ -63,17 +64,86 @@ pub(crate) fn read(instance: &Instance) -> Result<(Vault, ExclusionList)> {
     Ok((vault, list))
 }
 
+/// Carries out an officer's decision on a mass change, once `record` has put it into the ledger.
+///
+/// # Errors
+/// `I86` when the change does not wait for that decision; those of `record`; `I43` while a load runs.
+pub fn decide(
+    instance: &Instance,
+    id: &str,
+    decision: Decision,
+    record: impl FnOnce() -> Result<()>,
+) -> Result<()> {
+    let _lock = VaultLock::take(instance)?;
+    let (vault, list) = open(instance)?;
+    let mut people = list.entries.people.clone();
+    people.decide(id, decision)?;
+    record()?;
+    commit(instance, &vault, list, people)
+}
+
+/// Replaces the list's record of people, and makes the new one hold in every month. The caller holds the vault's lock.
+pub(crate) fn commit(
+    instance: &Instance,
+    vault: &Vault,
+    mut list: ExclusionList,
+    people: PeopleRecord,
+) -> Result<()> {
+    sweep(instance, vault.manifest(), WhileRead::Leave)?;
+    let (name, mut manifest) = (random_name()?, vault.manifest().clone());
+    let batch = Batch::begin(&instance.vault_dir(), &name)?;
+    let before = std::mem::replace(&mut list.entries.people, people);
+    let changed = changed_months(vault, &before, &list.entries.people)?;
+    let joining = Joining { instance, vault, batch: &batch, name };
+    joining.months(&changed, &mut list.entries.people, &mut manifest)?;
+    list.commit(instance, vault, batch, &mut manifest)
+}
+
+/// The months with people whose restrictions differ between two records. A month without any gets them with its first.
+pub(crate) fn changed_months(
+    vault: &Vault,
+    before: &PeopleRecord,
+    now: &PeopleRecord,
+) -> Result<Vec<Period>> {
+    let mut periods = vault.periods()?;
+    periods.retain(|period| {
+        vault.record(*period).persons > 0 && of_month(before, *period) != of_month(now, *period)
+    });
+    Ok(periods)
+}
+
+/// A month's restrictions, each with whether it is settled.
+fn of_month(record: &PeopleRecord, period: Period) -> Vec<(bool, &MonthRestrictions)> {
+    let month = period.to_string();
+    let all = record.all_restrictions().enumerate();
+    all.filter_map(|(position, all)| Some((position == 0, all.months.get(&month)?))).collect()
+}
+
+/// Records that the objections of every month with people and a key are those of a file that was written `as_of`.
+pub(crate) fn note_objections_as_of(
+    instance: &Instance,
+    vault: &Vault,
+    as_of: Timestamp,
+) -> Result<()> {
+    let mut manifest = vault.manifest().clone();
+    for (month, record) in &mut manifest.periods {
+        if record.persons > 0
+            && life::destroyed_on(&instance.config.keys_dir, month.parse()?)?.is_none()
+        {
+            record.objections_as_of = record.objections_as_of.max(Some(as_of));
+        }
+    }
+    if manifest == *vault.manifest() { Ok(()) } else { manifest.replace(&instance.vault_dir()) }
+}
+
 fn join(instance: &Instance, vault: &Vault, mut list: ExclusionList) -> Result<()> {
     sweep(instance, vault.manifest(), WhileRead::Leave)?;
     let name = random_name()?;
     let batch = Batch::begin(&instance.vault_dir(), &name)?;
     let mut manifest = vault.manifest().clone();
-    let mut joining = Joining { instance, vault, batch: &batch, name, entries: &mut list.entries };
-    joining.objectors(&mut manifest)?;
-    for (month, record) in &mut manifest.periods {
-        joining.month(month.parse()?, record)?;
-    }
-    joining.places(&mut manifest)?;
+    let joining = Joining { instance, vault, batch: &batch, name };
+    joining.months(&vault.periods()?, &mut list.entries.people, &mut manifest)?;
+    joining.places(&list.entries.places, &mut manifest)?;
     manifest.exclusions.sites.append(&mut list.entries.sites);
     list.commit(instance, vault, batch, &mut manifest)?;
     let obsolete = instance.keys_dir()?.join(PLACES_OF_FORMAT_7);
@@ -83,81 +153,72 @@ fn join(instance: &Instance, vault: &Vault, mut list: ExclusionList) -> Result<(
     sweep(instance, &manifest, WhileRead::Leave)
 }
 
-impl EarlierObjections {
-    /// Lists them, and makes them hold in the months of a batch's `manifest`.
-    pub(crate) fn apply(
-        self,
-        instance: &Instance,
-        vault: &Vault,
-        batch: &Batch,
-        entries: &mut Entries,
-        manifest: &mut Manifest,
-    ) -> Result<()> {
-        let mut joining = Joining { instance, vault, batch, name: random_name()?, entries };
-        for month in self.months {
-            let (mut listed, mut has_news) =
-                (MonthObjections::of(joining.entries, month.period), false);
-            for (name, tenure) in month.names {
-                has_news |= listed.note(name, tenure, Status::FORETOLD);
-            }
-            if has_news && let Some(record) = manifest.periods.get_mut(&month.period.to_string()) {
-                joining.month(month.period, record)?;
-            }
-        }
-        Ok(())
-    }
-}
-
-/// The batch that joins a vault and a list.
-struct Joining<'batch> {
-    instance: &'batch Instance,
-    vault: &'batch Vault,
-    batch: &'batch Batch,
-    name: String,
-    entries: &'batch mut Entries,
+/// A batch that makes the entries of the list hold in the vault.
+pub(crate) struct Joining<'batch> {
+    pub instance: &'batch Instance,
+    pub vault: &'batch Vault,
+    pub batch: &'batch Batch,
+    /// The name under which a month records it.
+    pub name: String,
 }
 
 impl Joining<'_> {
-    fn objectors(&mut self, manifest: &mut Manifest) -> Result<()> {
-        let mut objectors = Objectors::read(self.vault, self.instance)?;
-        if objectors.join(self.entries)? {
+    /// Makes the record of people hold in some months of a manifest, and gives it the objections that only they have.
+    pub fn months(
+        &self,
+        periods: &[Period],
+        people: &mut PeopleRecord,
+        manifest: &mut Manifest,
+    ) -> Result<()> {
+        if people.has_lasting_names() {
             // A hash finds its number only while numbers are spelt as they were then.
             manifest.numbering = Some(IdReader::of(self.instance, manifest)?.frozen());
-            manifest.objectors = Some(objectors.write(self.batch, &self.name)?);
         }
-        Ok(())
+        periods.iter().try_for_each(|period| self.month(*period, people, manifest))
     }
 
-    fn month(&mut self, period: Period, record: &mut PeriodRecord) -> Result<()> {
-        let vault = self.vault;
+    fn month(
+        &self,
+        period: Period,
+        listed: &mut PeopleRecord,
+        manifest: &mut Manifest,
+    ) -> Result<()> {
+        let (vault, month) = (self.vault, period.to_string());
+        let Some(record) = manifest.periods.get_mut(&month) else { return Ok(()) };
         let register = Register::read(&vault.tables(&record.pseudonyms)?)?;
         let excluded = Excluded::read(vault, record)?;
-        let mut objections = MonthObjections::of(self.entries, period);
+        let mut objections = MonthObjections::of(listed, period);
         let changes = objections.lacking_in(&register, &excluded);
-        objections.note_objected(&register);
-        if changes.targets.is_empty() {
-            return Ok(());
-        }
+        let has_new_objections = !changes.targets.is_empty();
         objections
             .note_names_of(&changes.excluded.iter().copied().collect::<BTreeSet<_>>(), &register);
         let excluded_before = record.excluded.clone();
         let keys = vault.keys_to_write(self.instance, period, &[Kept::People])?;
         let sectors = vault::sectors::data_type(&*vault.geography()?);
         let mut people = People::new(self.batch, (period, keys, sectors), (register, excluded), 0);
-        people.apply(changes, record)?;
+        if has_new_objections {
+            people.apply(changes, record)?;
+        }
+        objections.note_objected(&people.register);
+        let mut history = manifest.lists.get(&month).cloned().unwrap_or_default();
+        restrict(&mut people, period, listed, record, &mut history);
+        if !has_new_objections && !people.has_changed() {
+            return Ok(());
+        }
         people.seal(record)?;
         record.batches.push(self.name.clone());
         if record.excluded != excluded_before {
             record.snapshot = random_name()?;
         }
+        manifest.lists.entry(month).and_modify(|lists| *lists = history);
         Ok(())
     }
 
-    fn places(&self, manifest: &mut Manifest) -> Result<()> {
+    fn places(&self, listed: &[SensitivePlace], manifest: &mut Manifest) -> Result<()> {
         let in_vault = self.vault.sensitive_places()?;
         let mut lacking: Vec<SensitivePlace> =
             self.instance.read_beside_anchor(PLACES_OF_FORMAT_7)?;
-        lacking.extend(&self.entries.places);
+        lacking.extend(listed);
         lacking.retain(|place| !in_vault.contains(place));
         if lacking.is_empty() {
             return Ok(());

@@ -49,7 +49,7 @@ impl Purged {
         let periods = self.periods.iter().map(|it| format!("{it}: all data, and the key"));
         let rows = self.rows.iter().filter(|it| *it.1 > 0);
         let rows =
-            rows.map(|(period, _)| format!("{period}: rows of people who objected or were erased"));
+            rows.map(|(period, _)| format!("{period}: rows of people who objected or were erased, or whose consent was withdrawn"));
         let files = (!self.files.is_empty())
             .then(|| format!("{} reports and quarantine files", self.files.len()));
         tables.chain(periods).chain(rows).chain(files).collect()
@@ -87,6 +87,7 @@ pub fn purge(instance: &Instance, on: Today, mode: Mode) -> Result<Purged> {
         if is_over(instance.config.retention.people)? {
             manifest.periods.remove(&period.to_string());
             manifest.exclusions.sites_with_gaps.remove(&period.to_string());
+            manifest.exclusions.months_of_format_8.remove(&period.to_string());
             purged.periods.push(period.to_string());
             continue;
         }
@@ -159,7 +160,7 @@ pub(crate) fn remove_excluded(instance: &Instance) -> Result<()> {
     ranges::sweep(instance, Some(&manifest))
 }
 
-/// Writes the tables of a period without objectors and children; returns how many rows went, or `None` if that was done before.
+/// Writes the tables of a period without objectors, children and rows whose consent was withdrawn; returns how many rows went, or `None` if that was done before.
 fn compact(
     (vault, batch): (&Vault, &Batch),
     name: &str,
@@ -169,10 +170,26 @@ fn compact(
     if record.excluded.is_none() || record.compacted == record.excluded {
         return Ok(None);
     }
-    let gone: Vec<u32> = Excluded::read(vault, record)?.to_delete().into_iter().collect();
-    let mut compaction = Compaction::new(vault, batch, gone.clone(), name.to_owned(), None);
+    let mut excluded = Excluded::read(vault, record)?;
+    let gone: Vec<u32> = excluded.to_delete().into_iter().collect();
+    let (withdrawn, by_consent) = (excluded.days_to_delete(), vault.by_consent(period));
+    let has_withdrawals = !withdrawn.is_empty();
+    let mut compaction = Compaction::new(vault, batch, gone.clone(), name.to_owned(), None)
+        .with_withdrawals(withdrawn, by_consent);
     compaction.run(record, person_of)?;
-    vault::shelf::carry_over(vault, batch, period, record, &gone);
+    // What was derived from stays cannot lose single days, and is derived anew.
+    if !(has_withdrawals && by_consent.events) {
+        vault::shelf::carry_over(vault, batch, period, record, &gone);
+    }
+    if has_withdrawals {
+        // Counts may read what these people have consented to since.
+        for withdrawal in excluded.withdrawals.values_mut() {
+            withdrawal.days_to_delete = 0;
+        }
+        let keys = vault.keys(period, &[Kept::People])?;
+        record.excluded = excluded.write(batch, &format!("{period}/suppressed-{name}"), &keys)?;
+        record.compacted.clone_from(&record.excluded);
+    }
     Ok(Some(compaction.rows))
 }
 

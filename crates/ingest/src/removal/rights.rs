@@ -12,21 +12,21 @@ use jiff::Timestamp;
 use publication::Period;
 use serde::Serialize;
 
-use crate::people::objectors::Objectors;
+use crate::people::names::Id;
+use crate::people::permissions::Permissions;
 use crate::people::pseudonym::Pseudonymiser;
 use crate::people::register::{Register, Status};
-use crate::people::roster::{Changes, Excluded, People, Target};
-use crate::record::calendar::ALWAYS;
+use crate::people::roster::Excluded;
 use crate::record::subscriber_id::{IdReader, SubscriberId};
-use crate::removal::exclusions::{self, MonthObjections};
+use crate::removal::exclusions::{self, Joining};
 use crate::removal::retention::remove_excluded;
+use crate::sources::load_options::Purpose;
 use vault::Vault;
 use vault::batch::{Batch, sweep};
 use vault::clock::Clock;
-use vault::exclusions::Entries;
+use vault::exclusions::Objector;
 use vault::instance::Instance;
-use vault::keys::life::{self, KeyState};
-use vault::keys::{Kept, PseudonymKey, random_name};
+use vault::keys::{PseudonymKey, random_name};
 use vault::lock::{VaultLock, WhileRead};
 use vault::manifest::PeriodRecord;
 use vault::requests::{self, Objections};
@@ -81,54 +81,46 @@ pub fn leave_out(
     let _lock = VaultLock::take(instance)?;
     let (vault, mut list) = exclusions::open(instance)?;
     let (reader, ids) = read(instance, &vault, text)?;
-    sweep(instance, vault.manifest(), WhileRead::Leave)?;
-    let name = random_name()?;
-    let batch = Batch::begin(&instance.vault_dir(), &name)?;
-    let mut manifest = vault.manifest().clone();
-    manifest.numbering = Some(reader.frozen());
-    let mut objectors = Objectors::read(&vault, instance)?;
-    ids.iter().try_for_each(|it| objectors.add(it))?;
+    let record = std::mem::take(&mut list.entries.people);
+    let mut permissions = Permissions::new(instance, &vault, record, Purpose::Load)?;
+    for id in &ids {
+        let names = permissions.namer.names(Id::Number(id));
+        permissions.namer.file_objection(
+            &mut permissions.record.settled,
+            &names,
+            Objector::REQUEST,
+        );
+    }
     let (mut periods, mut unlinkable) = (Vec::new(), Vec::new());
-    let mut found = vec![Vec::new(); ids.len()];
-    for period in vault.periods()? {
+    let (mut found, mut is_identified) = (vec![Vec::new(); ids.len()], vec![false; ids.len()]);
+    for period in vault.periods()?.into_iter().rev() {
         let Some(month) = Month::of(instance, &vault, period)? else {
-            unlinkable.push(period.to_string());
+            unlinkable.insert(0, period.to_string());
             continue;
         };
-        let (mut changes, mut persons) = (Changes::default(), BTreeSet::new());
-        for (id, found) in ids.iter().zip(&mut found) {
-            let (pseudonym, statuses) = month.find(id);
-            let known = statuses.iter().any(|it| *it != Status::FORETOLD);
-            found.extend(known.then(|| period.to_string()));
-            let status = if known { Status::OUT } else { Status::FORETOLD };
-            changes.targets.push((pseudonym, ALWAYS, Target::Known(status)));
-            persons.extend(statuses.iter().filter_map(|it| it.holder()));
+        let mut requesters = BTreeSet::new();
+        for ((id, found), is_identified) in ids.iter().zip(&mut found).zip(&mut is_identified) {
+            let (_, statuses) = month.find(id);
+            if statuses.iter().any(|status| *status != Status::FORETOLD) {
+                found.insert(0, period.to_string());
+            }
+            // Earlier holders of the number are left out of their months, but it is the newest who asks.
+            let holder =
+                statuses.last().and_then(|status| status.holder()).filter(|_| !*is_identified);
+            *is_identified |= holder.is_some();
+            requesters.extend(holder);
         }
-        changes.excluded.extend(&persons);
-        if !persons.is_empty() {
-            objectors.add_beside(period, month.register.leading_to(&persons))?;
-        }
-        let mut objections = MonthObjections::of(&mut list.entries, period);
-        objections.note_names_of(&persons, &month.register);
-        let Month { mut record, register, excluded, .. } = month;
-        let before = record.excluded.clone();
-        let keys = vault.keys_to_write(instance, period, &[Kept::People])?;
-        let sectors = vault::sectors::data_type(&*vault.geography()?);
-        let mut people = People::new(&batch, (period, keys, sectors), (register, excluded), 0);
-        people.apply(changes, &mut record)?;
-        objections.note_objected(&people.seal(&mut record)?);
-        record.batches.push(name.clone());
-        if record.excluded != before {
-            record.snapshot = random_name()?;
-        }
-        manifest.periods.insert(period.to_string(), record);
-        periods.push(period.to_string());
+        month.name_requesters(period, &requesters, &mut permissions);
+        periods.insert(0, period.to_string());
     }
     let held: Vec<bool> = found.iter().map(|it| !it.is_empty()).collect();
     check_lines(&reader, &ids, &held)?;
-    manifest.objectors = Some(objectors.write(&batch, &name)?);
-    objectors.join(&mut list.entries)?;
-    note_in_absent_months(instance, &vault, &ids, &mut list.entries)?;
+    sweep(instance, vault.manifest(), WhileRead::Leave)?;
+    let (name, mut manifest) = (random_name()?, vault.manifest().clone());
+    let batch = Batch::begin(&instance.vault_dir(), &name)?;
+    list.entries.people = permissions.record;
+    let joining = Joining { instance, vault: &vault, batch: &batch, name };
+    joining.months(&vault.periods()?, &mut list.entries.people, &mut manifest)?;
     list.entries.erasures += u64::from(request == Request::Erase);
     list.commit(instance, &vault, batch, &mut manifest)?;
     if request == Request::Erase {
@@ -141,27 +133,6 @@ pub fn leave_out(
         .map(|found| receipt(instance, (request, found), &at, (&periods, &unlinkable)));
     let receipts = receipts.collect::<Result<Vec<_>>>()?;
     requests::log(instance, &receipts).map(|()| receipts)
-}
-
-/// Lists objectors in the months that have a key and are not in the vault: a backup may bring such a month back.
-fn note_in_absent_months(
-    instance: &Instance,
-    vault: &Vault,
-    ids: &[SubscriberId<'_>],
-    entries: &mut Entries,
-) -> Result<()> {
-    for key in life::list(instance)? {
-        if key.state == KeyState::Destroyed || vault.manifest().periods.contains_key(&key.period) {
-            continue;
-        }
-        let period = key.period.parse()?;
-        let pseudonymiser = Pseudonymiser::new(&PseudonymKey::of(instance, period)?);
-        let mut objections = MonthObjections::of(entries, period);
-        for id in ids {
-            objections.note(pseudonymiser.subscriber(id), ALWAYS, Status::FORETOLD);
-        }
-    }
-    Ok(())
 }
 
 /// What somebody is told, whose number was `found` in some of the `periods`.
@@ -198,7 +169,7 @@ fn receipt(
         periods.iter().filter(|it| !found.contains(it)).map(String::as_str).collect();
     if held && !without.is_empty() {
         effect.push(format!(
-            "This number is not in the records of {}. If you had another number then, make the same request for it.",
+            "This number is not in the records of {}. If you had another number on another account then, make the same request for it.",
             without.join(", ")
         ));
     }
@@ -266,16 +237,16 @@ fn check_lines(reader: &IdReader, ids: &[SubscriberId<'_>], held: &[bool]) -> Re
 pub fn status(instance: &Instance, text: &str) -> Result<Vec<SubjectStatus>> {
     let vault = Vault::open(instance)?;
     let (_, ids) = read(instance, &vault, text)?;
-    let objectors = Objectors::read(&vault, instance)?;
+    let permissions = Permissions::read(instance, &vault)?;
     let status =
-        |id| SubjectStatus { held: false, objected: objectors.hold(id), periods: Vec::new() };
+        |id| SubjectStatus { held: false, objected: permissions.objects(id), periods: Vec::new() };
     let mut all: Vec<SubjectStatus> = ids.iter().map(status).collect();
     for period in vault.periods()? {
         let month = Month::of(instance, &vault, period)?;
         for (id, status) in ids.iter().zip(&mut all) {
             let state = month.as_ref().map_or(SubjectState::Unlinkable, |it| it.state(id));
             if let Some(objected) = month.as_ref().and_then(|it| it.objected(id)) {
-                status.objected = objected || objectors.hold(id);
+                status.objected = objected || permissions.objects(id);
             }
             status.held |= !matches!(state, SubjectState::Unknown | SubjectState::Unlinkable);
             status.periods.push((period.to_string(), state));
@@ -336,13 +307,35 @@ impl Month {
         let record = vault.record(period);
         let register = Register::read(&vault.tables(&record.pseudonyms)?)?;
         let excluded = Excluded::read(vault, &record)?;
-        Ok(Some(Self { pseudonymiser: Pseudonymiser::new(&key), record, register, excluded }))
+        let pseudonymiser = Pseudonymiser::of_month(&key, vault, period);
+        Ok(Some(Self { pseudonymiser, record, register, excluded }))
     }
 
     /// The pseudonym of a subscriber, and whom it refers to.
     fn find(&self, id: &SubscriberId<'_>) -> (u128, Vec<Status>) {
         let pseudonym = self.pseudonymiser.subscriber(id);
         (pseudonym, self.register.find(pseudonym).into_iter().map(|it| it.1).collect())
+    }
+
+    /// Files the accounts and the other numbers of some persons, who have made a request with one number.
+    fn name_requesters(
+        &self,
+        period: Period,
+        persons: &BTreeSet<u32>,
+        permissions: &mut Permissions,
+    ) {
+        if persons.is_empty() {
+            return;
+        }
+        let Permissions { record, namer, .. } = permissions;
+        for name in self.register.leading_to(persons) {
+            if let Some(digest) = self.pseudonymiser.digest_of_account(name) {
+                let names = namer.names(Id::Digest(digest));
+                namer.file_objection(&mut record.settled, &names, Objector::REQUEST.of_account());
+            } else {
+                record.other_names.entry(period.to_string()).or_default().insert(name);
+            }
+        }
     }
 
     /// Whether the current holder of this number objected; nothing if the number is unknown.
@@ -353,8 +346,10 @@ impl Month {
     fn state(&self, id: &SubscriberId<'_>) -> SubjectState {
         let (_, statuses) = self.find(id);
         let counted = |it: &Status| it.ordinal().is_some_and(|it| !self.excluded.contains(it));
-        let objected =
-            |it: &Status| it.ordinal().is_some_and(|it| self.excluded.objected.contains(it));
+        let objects = |person| {
+            self.excluded.objected.contains(person) || self.excluded.pending.contains(person)
+        };
+        let objected = |it: &Status| it.ordinal().is_some_and(objects);
         if statuses.iter().any(counted) {
             SubjectState::Counted
         } else if statuses.iter().any(|it| *it == Status::OUT || objected(it)) {

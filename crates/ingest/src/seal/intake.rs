@@ -48,6 +48,8 @@ pub struct Intake {
     pub register: Register,
     /// Persons whose rows are deleted: nothing more of them is stored, whichever SIM it comes from.
     pub excluded: RoaringBitmap,
+    /// The days on which a person's rows that need consent are not stored, since it was withdrawn later.
+    pub void_days: BTreeMap<u32, DaySet>,
     /// The days whose own customer list was set aside.
     pub days_without_list: DaySet,
     /// Persons who are visitors from abroad: only their stays are stored.
@@ -362,7 +364,8 @@ impl Intake {
         if !file.mapping.keeps_visitors && self.guests.contains(person) {
             return Err(Reason::VisitorFromAbroad);
         }
-        // A list that was set aside may have withdrawn a consent, so the next list must still have it.
+        // A list that was set aside may have withdrawn a consent, so the next list must still have it. Any later list may
+        // have withdrawn it too.
         let is_withdrawn = || {
             let gap = (self.days_without_list >> moment.day).trailing_ones();
             let next = self.register.on(
@@ -371,6 +374,7 @@ impl Intake {
                 entry,
             );
             next == Status::person(person, false)
+                || self.void_days.get(&person).is_some_and(|days| days >> moment.day & 1 == 1)
         };
         if file.mapping.basis.is_consent() && (!status.consents() || is_withdrawn()) {
             return Err(Reason::NoConsent);

@@ -207,6 +207,33 @@ pub fn discover(
     sources: &[PathBuf],
     mappings: &[Arc<Mapping>],
 ) -> Result<Vec<Claimed>> {
+    claim_all(stores, sources, mappings, Strictness::Strict)
+}
+
+/// Finds the files that one mapping claims, in folders that need no marker; whatever else is there is passed over.
+pub fn discover_leniently(
+    stores: &Stores,
+    sources: &[PathBuf],
+    mappings: &[Arc<Mapping>],
+) -> Vec<Claimed> {
+    let each =
+        sources.chunks(1).map(|source| claim_all(stores, source, mappings, Strictness::Lenient));
+    each.flatten().flatten().collect()
+}
+
+/// Whether a folder must be complete, and each of its files claimed.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Strictness {
+    Strict,
+    Lenient,
+}
+
+fn claim_all(
+    stores: &Stores,
+    sources: &[PathBuf],
+    mappings: &[Arc<Mapping>],
+    strictness: Strictness,
+) -> Result<Vec<Claimed>> {
     let (mut claimed, mut logs) = (Vec::new(), delta::Logs::default());
     for source in sources {
         let place = stores.open(source)?;
@@ -222,10 +249,12 @@ pub fn discover(
             (vec![Listed { label, path: source.clone(), object, beside }], true)
         } else {
             let Tables { mut files, others } = delta::tables(source, &place, below)?;
-            // A table needs no marker, but may have one beside it.
-            if files.is_empty()
+            if strictness == Strictness::Lenient {
+                files.extend(data_files(others));
+            } else if files.is_empty()
                 || others.iter().any(|it| !is_hidden(&it.label) || is_hidden_data(&it.label))
             {
+                // A table needs no marker, but may have one beside it.
                 files.extend(complete(source, others)?);
             }
             (files, false)
@@ -243,6 +272,9 @@ pub fn discover(
             }
             // A file that is given by itself is complete, whatever its table does.
             listed.beside.logged.take_if(|_| single);
+            if mapping.is_err() && strictness == Strictness::Lenient {
+                continue;
+            }
             let mapping = mapping?.beside(&listed.beside);
             claimed.push((listed, mapping));
         }
@@ -303,7 +335,7 @@ pub fn digested(
 }
 
 /// The data of a complete folder.
-fn complete(source: &Path, mut files: Vec<Listed>) -> Result<Vec<Listed>> {
+fn complete(source: &Path, files: Vec<Listed>) -> Result<Vec<Listed>> {
     if files.iter().all(|it| it.label != "_SUCCESS") {
         return Err(Error::input(Code::I20, "the source folder is incomplete: it has no _SUCCESS")
             .at(source.display())
@@ -320,18 +352,24 @@ fn complete(source: &Path, mut files: Vec<Listed>) -> Result<Vec<Listed>> {
                 folders such as _temporary are allowed")
             .remedy("rename it, or remove it from the folder"));
     }
-    files.retain(|it| !is_hidden(&it.label));
-    let labels: BTreeSet<String> = files.iter().map(|it| it.label.clone()).collect();
-    files.retain(|it| !is_beside_data(&it.label, &labels));
+    let files = data_files(files);
     if files.is_empty() {
         return Err(
             Error::input(Code::I20, "the source folder contains no data").at(source.display())
         );
     }
+    Ok(files)
+}
+
+/// The files of a folder that are data, each with what the names of its folders say.
+fn data_files(mut files: Vec<Listed>) -> Vec<Listed> {
+    files.retain(|it| !is_hidden(&it.label));
+    let labels: BTreeSet<String> = files.iter().map(|it| it.label.clone()).collect();
+    files.retain(|it| !is_beside_data(&it.label, &labels));
     for file in &mut files {
         file.beside = Beside::of_folders(&file.label);
     }
-    Ok(files)
+    files
 }
 
 /// Whether the name of a skipped file suggests data: auxiliary files have no such name, or begin with `._` as on macOS.

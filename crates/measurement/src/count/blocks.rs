@@ -191,7 +191,7 @@ impl Sources {
         Ok(Files { people: open(&snapshot.people)?, tables: open(&self.paths)? })
     }
 
-    /// Calls `each` with every block of a range of people.
+    /// Calls `each` with every block of a range of people. It has no visits of the persons `without_visits`, who ascend.
     ///
     /// # Errors
     /// `F04` when a table cannot be read or is not sorted; any error of `each`.
@@ -199,6 +199,7 @@ impl Sources {
         &self,
         files: &Files,
         range: &Range<u32>,
+        without_visits: &[u32],
         mut each: impl FnMut(&Block) -> Result<()>,
     ) -> Result<()> {
         let mut tables = Vec::new();
@@ -231,6 +232,7 @@ impl Sources {
                     })
                 })?;
             }
+            self.drop_visits(&mut packed, &own, without_visits);
             for ((rows, packed), tables) in block.lists.iter_mut().zip(&packed).zip(&self.lists) {
                 let person = |row: u64| usize::try_from(row >> ROW_BITS).unwrap_or_default();
                 let packed = packed.iter().map(|&it| (person(it), it & ((1 << ROW_BITS) - 1)));
@@ -239,6 +241,23 @@ impl Sources {
             each(&block)?;
         }
         Ok(())
+    }
+
+    /// Takes the visits of some persons out of the packed rows of a block.
+    fn drop_visits(&self, packed: &mut [Vec<u64>], block: &Range<u32>, persons: &[u32]) {
+        let later = &persons[persons.partition_point(|person| *person < block.start)..];
+        let in_block = later.iter().take_while(|person| block.contains(person));
+        let positions: Vec<u64> = in_block.map(|person| (person - block.start).into()).collect();
+        if positions.is_empty() {
+            return;
+        }
+        let is_of_web =
+            |table: &TableReading| matches!(table.kind, RowKind::Detailed { is_of_web: true, .. });
+        for (rows, tables) in packed.iter_mut().zip(&self.lists) {
+            if tables.iter().any(is_of_web) {
+                rows.retain(|row| positions.binary_search(&(row >> ROW_BITS)).is_err());
+            }
+        }
     }
 
     /// The lists that a table is in, and how each reads it.

@@ -39,6 +39,8 @@ pub struct Whom {
     excluded: Vec<u32>,
     /// The visitors from abroad with their countries, ascending, if a plan counts them.
     guests: Vec<Guest>,
+    /// People who have withdrawn their consent, ascending: their stored visits are not read.
+    without_visits: Vec<u32>,
 }
 
 /// What a person is counted as.
@@ -64,6 +66,7 @@ impl Whom {
         Self {
             excluded: within(&snapshot.excluded, range, |it| *it).to_vec(),
             guests: within(guests, range, |it| it.0).to_vec(),
+            without_visits: within(snapshot.without_visits(), range, |person| *person).to_vec(),
         }
     }
 
@@ -270,7 +273,7 @@ pub fn count(
     let mut derived = Derived::default();
     derived.lists.resize(settings.derived.len(), Rows::default());
     derived.by_site.resize_with(settings.by_site.len(), SiteUses::new);
-    settings.sources.read(files, range, |block| {
+    settings.sources.read(files, range, &whom.without_visits, |block| {
         whom.roles(block, &mut derived.roles);
         for (uses, list) in derived.by_site.iter_mut().zip(&settings.by_site) {
             uses.add_up((0..block.people.len()).map(|at| block.lists[*list].of(at)));

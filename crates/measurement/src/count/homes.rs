@@ -26,7 +26,7 @@ pub fn homes_for_next_month(
     let earlier = sources
         .add(&inputs::of_stays(snapshot, true), &super::withheld::of_earlier_homes(snapshot)?);
     let mut month = Month::new(Arc::new(Ground::of(snapshot)?));
-    sources.read(&sources.open(snapshot)?, &(0..snapshot.persons), |block| {
+    sources.read(&sources.open(snapshot)?, &(0..snapshot.persons), &[], |block| {
         block.each_month(|(at, ordinal), person, days| {
             if snapshot.excluded.binary_search(&ordinal).is_ok() {
                 return;

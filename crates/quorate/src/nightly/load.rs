@@ -1,8 +1,8 @@
 //! Loads the deliveries that are new or changed, in the order of their markers.
 //!
 //! A delivery is skipped only if the journal has its listing and the vault has its batches. Anything else goes to the
-//! door, which recognises loaded files by their content. The newest opt-out list also goes into earlier months, so that
-//! nobody who objected after the end of a month is counted in its release.
+//! door, which recognises loaded files by their content. Objections and withdrawals are also taken from the folders that
+//! never get there, because they are refused by their names or are not complete.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -22,10 +22,6 @@ use crate::command::status::UNMARKED;
 struct List {
     written: Timestamp,
     files: Vec<PathBuf>,
-    /// The last month of its delivery: a load skips the earlier ones when they have no new day.
-    period: Period,
-    /// The listing of its delivery.
-    listing: String,
 }
 
 impl Night<'_> {
@@ -61,13 +57,15 @@ impl Night<'_> {
                 self.save()?;
             }
         }
-        if let Some(list) = &list {
-            self.step("opt-out", |night| {
-                let file = list.files.first().map_or(Path::new(""), PathBuf::as_path);
-                night
-                    .object(list, &loads)
-                    .or_else(|cause| Ok(Some(refuse(file, cause, &mut refused))))
-            });
+        if self.mode == Mode::Act {
+            for folder in self.journal.incomplete.clone() {
+                self.step("opt-out", |night| {
+                    let notes = night.take_permissions(Path::new(&folder), true)?;
+                    let what =
+                        format!("{folder}: took its objections, although it is not complete");
+                    Ok((!notes.is_empty()).then(|| Step { notes, ..night.did(what) }))
+                });
+            }
         }
         let lists = list.map(|it| it.files).unwrap_or_default();
         self.journal.newest_list = lists.iter().map(|it| name(it)).collect();
@@ -151,17 +149,9 @@ impl Night<'_> {
         list: Option<&List>,
         loads: &mut Loads,
     ) -> Result<Step> {
-        let (folder, contents) = (name(&delivery.folder), delivery.contents(self.instance)?);
-        if contents.days.values().any(BTreeSet::is_empty) {
-            return Err(Error::input(
-                Code::I40,
-                "files of events or web records have no date in their names",
-            )
-            .allowed("a date such as 2026-10-01 in each name, or in a folder inside the delivery")
-            .remedy(
-                "rename them; or load them with `quorate ingest --days`, and remove the folder",
-            ));
-        }
+        let folder = name(&delivery.folder);
+        let contents =
+            self.dated_contents(delivery).or_else(|cause| self.refuse_early(delivery, cause))?;
         if self.mode == Mode::Plan {
             let mut notes = Vec::new();
             for (class, days) in contents.days {
@@ -174,7 +164,8 @@ impl Night<'_> {
             });
         }
         let (brings, mut reports) = (delivery.brings(self.instance), Vec::new());
-        self.borrow_lists(&brings, all, &mut reports)?;
+        self.borrow_lists(&brings, all, &mut reports)
+            .or_else(|cause| self.refuse_early(delivery, cause))?;
         let month_before = self.mend_month_before(delivery, &brings, &mut reports);
         let mut sources = vec![delivery.folder.clone()];
         let fails =
@@ -216,6 +207,36 @@ impl Night<'_> {
             notes: reports.iter().flat_map(|it| notes(it, &folder)).collect(),
             ..self.did(what)
         })
+    }
+
+    /// What the names of a delivery's files say, if they give the days of its records.
+    fn dated_contents(&self, delivery: &Delivery) -> Result<Contents> {
+        let contents = delivery.contents(self.instance)?;
+        if contents.days.values().any(BTreeSet::is_empty) {
+            return Err(Error::input(
+                Code::I40,
+                "files of events or web records have no date in their names",
+            )
+            .allowed("a date such as 2026-10-01 in each name, or in a folder inside the delivery")
+            .remedy(
+                "rename them; or load them with `quorate ingest --days`, and remove the folder",
+            ));
+        }
+        Ok(contents)
+    }
+
+    /// Refuses a delivery before it has come to the door, but takes its objections.
+    fn refuse_early<T>(&self, delivery: &Delivery, cause: Error) -> Result<T> {
+        if self.mode == Mode::Act {
+            self.take_permissions(&delivery.folder, false)?;
+        }
+        Err(cause)
+    }
+
+    /// Takes the objections and withdrawals of a folder, and returns warnings.
+    fn take_permissions(&self, folder: &Path, is_growing: bool) -> Result<Vec<String>> {
+        let warnings = ingest::take_permissions(self.instance, folder, is_growing, self.clock)?;
+        Ok(warnings.into_iter().map(|warning| format!("warning: {warning}")).collect())
     }
 
     /// Loads sources, with the objections of the customer files `objections_from`.
@@ -270,45 +291,11 @@ impl Night<'_> {
 
     /// The opt-out list of a delivery; the load reports one whose files cannot be matched.
     fn list_of(&self, delivery: &Delivery) -> Option<List> {
-        let contents = delivery.contents(self.instance).ok()?;
-        let last = contents.days.values().flatten().max().copied().map(Period::of);
+        let objections = delivery.contents(self.instance).ok()?.objections;
         Some(List {
-            written: contents.objections.iter().map(|it| it.0).max()?,
-            period: last.unwrap_or_else(|| self.month_of(delivery, &contents)),
-            files: contents.objections.into_iter().map(|it| it.1).collect(),
-            listing: delivery.listing.clone(),
+            written: objections.iter().map(|it| it.0).max()?,
+            files: objections.into_iter().map(|it| it.1).collect(),
         })
-    }
-
-    /// Loads the list into each earlier month that still has its key and only has older lists.
-    fn object(&mut self, list: &List, loads: &Loads) -> Result<Option<Step>> {
-        if self.has(self.journal.objections.as_ref(), &list.listing) {
-            return Ok(None);
-        }
-        let vault = Vault::open(self.instance)?;
-        let live = life::list(self.instance)?.into_iter().filter(|it| it.state == KeyState::Live);
-        let mut months = Vec::new();
-        for key in live {
-            let period: Period = key.period.parse()?;
-            let record = vault.record(period);
-            let is_older = record.objections_as_of.is_some_and(|it| it < list.written);
-            // In a plan, a month that would get days would get a list with them.
-            let is_coming = loads.coming.values().flatten().any(|it| period.contains(*it));
-            if period < list.period && record.persons > 0 && is_older && !is_coming {
-                let mut reports = Vec::new();
-                if self.mode == Mode::Act {
-                    self.ingest(&list.files, Some(period), &[], &mut reports)?;
-                }
-                if !reports.iter().any(IngestReport::nothing_changed) {
-                    months.push(key.period);
-                }
-            }
-        }
-        self.journal.objections =
-            Some(self.record(&list.listing, months.iter().map(String::as_str))?);
-        let applied = self.tense("applied", "would apply");
-        Ok((!months.is_empty())
-            .then(|| self.did(format!("{applied} the newest list to {}", months.join(", ")))))
     }
 }
 

@@ -10,7 +10,7 @@ use super::{Instance, edit};
 use error::{Error, Result};
 
 /// The format that this program reads and writes.
-pub const CURRENT: u32 = 8;
+pub const CURRENT: u32 = 9;
 
 /// The last format that `quorate.toml` did not state; the number continues that of the vault's manifest.
 pub const UNNUMBERED: u32 = 3;

@@ -102,7 +102,11 @@ impl Kept {
 
 /// The keys that exist of one month. A table's name selects its key, so no caller can take the wrong one.
 #[derive(Clone, Default)]
-pub struct TableKeys([Option<[u8; 32]>; 3]);
+pub struct TableKeys {
+    keys: [Option<[u8; 32]>; 3],
+    /// The persons whose visits the holder must not count. They go with the keys, so that whatever can read a snapshot has them.
+    withheld_visits: Vec<u32>,
+}
 
 /// The name of [`TableKeys`] from when only stays were encrypted.
 pub type StayKey = TableKeys;
@@ -130,7 +134,7 @@ impl TableKeys {
     /// `F19` when the key of the objectors is lost; a fault when it cannot be read or made.
     pub fn of_objectors(instance: &Instance) -> Result<Self> {
         let key = secret_for(instance, "Quorate 2026-12-29 table of objectors")?;
-        Ok(Self([Some(key), None, None]))
+        Ok(Self { keys: [Some(key), None, None], ..Self::default() })
     }
 
     /// Destroys the key of the stays of `period` in the key `folder`, if it is there.
@@ -144,7 +148,7 @@ impl TableKeys {
     /// The keys of `period` that are in the key `folder`.
     pub(crate) fn read(folder: &Path, period: Period) -> Result<Self> {
         let mut keys = Self::default();
-        for (key, kept) in keys.0.iter_mut().zip(Kept::ALL) {
+        for (key, kept) in keys.keys.iter_mut().zip(Kept::ALL) {
             let path = kept.path(folder, period);
             *key = path.exists().then(|| read(&path)).transpose()?;
         }
@@ -153,25 +157,34 @@ impl TableKeys {
 
     /// These and one more, which is made when it is not there.
     pub(crate) fn with(mut self, instance: &Instance, period: Period, kept: Kept) -> Result<Self> {
-        self.0[kept.position()] = Some(key(instance, &kept.name(period))?);
+        self.keys[kept.position()] = Some(key(instance, &kept.name(period))?);
         Ok(self)
     }
 
     /// These, and a temporary key for each that is missing.
     pub(crate) fn or_passing(mut self) -> Result<Self> {
-        for key in self.0.iter_mut().filter(|it| it.is_none()) {
+        for key in self.keys.iter_mut().filter(|it| it.is_none()) {
             *key = Some(fresh()?);
         }
         Ok(self)
     }
 
     pub(crate) const fn bytes(&self, kept: Kept) -> Option<&[u8; 32]> {
-        self.0[kept.position()].as_ref()
+        self.keys[kept.position()].as_ref()
+    }
+
+    /// The same keys for a count that must skip the visits of these persons.
+    pub(crate) fn withholding(self, withheld_visits: Vec<u32>) -> Self {
+        Self { withheld_visits, ..self }
+    }
+
+    pub(crate) fn withheld_visits(&self) -> &[u32] {
+        &self.withheld_visits
     }
 
     #[cfg(test)]
     pub(crate) const fn from_bytes(bytes: [u8; 32]) -> Self {
-        Self([Some(bytes); 3])
+        Self { keys: [Some(bytes); 3], withheld_visits: Vec::new() }
     }
 }
 

@@ -4,6 +4,7 @@
 //! instead. Ordinals stay dense: an erased person is a blank row. What a scan reads is the same before and after, since
 //! every scan drops excluded people anyway; so a snapshot keeps its name.
 
+use std::collections::BTreeMap;
 use std::path::Path;
 use std::sync::Arc;
 
@@ -11,12 +12,15 @@ use arrow::array::{ArrayRef, BooleanArray, RecordBatch, UInt8Array, UInt32Array,
 use arrow::compute::filter_record_batch;
 use arrow::datatypes::DataType;
 use error::Code;
+use jiff::civil::Date;
 
 use super::Vault;
 use super::batch::Batch;
 use super::cipher::SUFFIX;
+use super::list_history::FIRST_DAY;
 use super::manifest::{PeriodRecord, Stored, TableRecord};
 use super::table::{self, Source, Table, TableWriter, column};
+use super::uncounted::ByConsent;
 use crate::keys::TableKeys;
 use error::{Error, Result};
 
@@ -26,6 +30,10 @@ pub struct Compaction<'vault> {
     batch: &'vault Batch,
     /// Ascending.
     gone: Vec<u32>,
+    /// The days whose rows go where they need consent, by the person who has withdrawn it.
+    withdrawn: BTreeMap<u32, u64>,
+    /// The rows that need consent.
+    by_consent: ByConsent,
     /// The name that distinguishes new files.
     name: String,
     /// Rows taken out.
@@ -41,9 +49,19 @@ impl<'vault> Compaction<'vault> {
         batch: &'vault Batch,
         gone: Vec<u32>,
         name: String,
-        _keys: Option<TableKeys>,
+        unused_keys: Option<TableKeys>,
     ) -> Self {
-        Self { vault, batch, gone, name, rows: 0 }
+        // A constant function cannot drop them.
+        std::mem::forget(unused_keys);
+        let by_consent = ByConsent { events: false, web: false };
+        Self { vault, batch, gone, withdrawn: BTreeMap::new(), by_consent, name, rows: 0 }
+    }
+
+    /// The same compaction, which also removes the rows that need consent on the days that are `withdrawn`, by person.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_withdrawals(self, withdrawn: BTreeMap<u32, u64>, by_consent: ByConsent) -> Self {
+        Self { withdrawn, by_consent, ..self }
     }
 
     /// Compacts every table of a period; `person_of_key` reads the person of a held-back row.
@@ -54,29 +72,38 @@ impl<'vault> Compaction<'vault> {
         for people in &mut record.people {
             self.blank(people)?;
         }
-        for table in
-            [&mut record.visit, &mut record.presence, &mut record.stay, &mut record.earlier_homes]
-        {
-            self.table(table, person_of_key)?;
+        self.table(&mut record.visit, self.by_consent.web, person_of_key)?;
+        for table in [&mut record.presence, &mut record.stay, &mut record.earlier_homes] {
+            self.table(table, self.by_consent.events, person_of_key)?;
         }
         for guests in &mut record.guests {
-            self.without(guests, persons)?;
+            self.without(guests, 0, persons)?;
         }
         // Marks are details of a person, like the attributes, and so not among the rows that are reported.
         let rows = self.rows;
-        record.holders.iter_mut().try_for_each(|it| self.without(it, persons))?;
+        record.holders.iter_mut().try_for_each(|it| self.without(it, 0, persons))?;
         self.rows = rows;
         record.compacted.clone_from(&record.excluded);
         Ok(())
     }
 
-    fn table(&mut self, table: &mut TableRecord, person_of_key: fn(u64) -> u32) -> Result<()> {
-        let late = table.late.iter_mut().map(|it| &mut it.table);
-        for stored in table.days.values_mut().chain(late) {
-            self.without(stored, persons)?;
+    fn table(
+        &mut self,
+        table: &mut TableRecord,
+        needs_consent: bool,
+        person_of_key: fn(u64) -> u32,
+    ) -> Result<()> {
+        // Rows that belong to no single day of the month go with any withdrawal.
+        let any_day = if needs_consent { u64::MAX } else { 0 };
+        for (day, stored) in &mut table.days {
+            let bit = |day: Date| 1 << (FIRST_DAY + day.day().unsigned_abs() - 1);
+            self.without(stored, any_day & day.parse().map_or(u64::MAX, bit), persons)?;
+        }
+        for late in &mut table.late {
+            self.without(&mut late.table, any_day, persons)?;
         }
         if let Some(held) = &mut table.held {
-            self.without(held, |batch, path| {
+            self.without(held, any_day, |batch, path| {
                 let keys: &UInt64Array = column(batch, 0, path)?;
                 Ok(keys.values().iter().map(|it| person_of_key(*it)).collect())
             })?;
@@ -84,16 +111,23 @@ impl<'vault> Compaction<'vault> {
         Ok(())
     }
 
-    /// Rewrites a table without the rows of the removed people, if it has any.
+    /// Rewrites a table without the rows of the removed people, and of those who have withdrawn any of these `days`.
     fn without(
         &mut self,
         stored: &mut Stored,
+        days: u64,
         persons: impl Fn(&RecordBatch, &Path) -> Result<Vec<u32>>,
     ) -> Result<()> {
+        if self.gone.is_empty() && (days == 0 || self.withdrawn.is_empty()) {
+            return Ok(());
+        }
         let path = self.vault.table(stored)?;
+        let goes = |person: &u32| {
+            self.is_gone(*person) || self.withdrawn.get(person).is_some_and(|void| void & days != 0)
+        };
         let mut concerned = false;
         table::read(&path, |batch| {
-            concerned |= persons(batch, &path)?.iter().any(|it| self.is_gone(*it));
+            concerned |= persons(batch, &path)?.iter().any(goes);
             Ok(())
         })?;
         if !concerned {
@@ -102,7 +136,7 @@ impl<'vault> Compaction<'vault> {
         let mut rows = 0;
         *stored = rewrite_table(self.batch, stored, &path, &self.name, |batch| {
             let stays: BooleanArray =
-                persons(batch, &path)?.iter().map(|it| Some(!self.is_gone(*it))).collect();
+                persons(batch, &path)?.iter().map(|it| Some(!goes(it))).collect();
             let kept = filter_record_batch(batch, &stays)
                 .map_err(|cause| Error::fault_from(Code::F11, cause))?;
             rows += u64::try_from(batch.num_rows() - kept.num_rows()).unwrap_or_default();

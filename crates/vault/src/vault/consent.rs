@@ -9,7 +9,8 @@ use super::{Vault, table};
 impl Vault {
     /// Whether each person of a month consented, by ordinal.
     ///
-    /// The newest table that names a person decides, and in it one consenting SIM is enough.
+    /// The newest table that names a person decides, and in it one consenting SIM is enough. A withdrawal in a later month
+    /// takes the consent back.
     #[doc(hidden)]
     pub fn consents(&self, period: Period) -> Result<Vec<bool>> {
         let record = self.record(period);
@@ -30,6 +31,12 @@ impl Vault {
                 }
                 Ok(())
             })?;
+        }
+        for person in self.uncounted(period, &record)?.without_consent {
+            if let Some(consent) = usize::try_from(person).ok().and_then(|at| consents.get_mut(at))
+            {
+                *consent = false;
+            }
         }
         Ok(consents)
     }

@@ -7,11 +7,17 @@
 //! [`ListState::Unapplied`] until `ingest` has applied the list. If the key folder is gone too, nobody knows of Tuesday:
 //! the list is [`ListState::Lost`] until an officer decides. Proof: exclusions.md. Source: governance §4.
 
+mod copy;
 mod file;
+mod legacy;
+mod mass_change;
+mod people;
+mod restrictions;
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use error::{Code, Error, Result};
+use jiff::Timestamp;
 use reference::SensitivePlace;
 use serde::{Deserialize, Serialize};
 
@@ -23,6 +29,14 @@ use crate::instance::Instance;
 use crate::keys::{check_folder, life};
 pub(super) use file::Header;
 use file::ListFile;
+pub use mass_change::{
+    ChangeKind, Decision, MASS_PEOPLE, MASS_PERCENT, MassChange, PendingChange, Stated, is_mass,
+};
+pub use people::PeopleRecord;
+pub use restrictions::{
+    Contract, Day, MonthRestrictions, Objection, Objector, Restrictions, Withdrawals, day_number,
+    month_number,
+};
 
 /// How the list in the key folder stands to a vault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -34,35 +48,22 @@ pub enum ListState {
     Unapplied,
     /// It is missing, damaged or outdated, or was so and no officer has decided since.
     Lost,
+    /// It lacks the objections of a newer file of the operator, which could not be loaded.
+    Behind,
 }
 
 /// The entries of the list. People are in it only as keyed hashes.
 #[derive(Default, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Entries {
-    /// The numbers whose holders objected for good, under the key of the objectors.
-    pub objectors: BTreeSet<u128>,
-    /// By month, the pseudonyms of their other numbers and their accounts, which hold in every month.
-    pub objectors_other_names: BTreeMap<String, BTreeSet<u128>>,
-    /// By month, the pseudonyms of all who objected in it, by a request or in the operator's files.
-    pub objections: BTreeMap<String, BTreeMap<u128, Objection>>,
+    /// Who may be counted.
+    pub people: PeopleRecord,
     /// How often people were erased. An erasure after an objection adds no name, and must yet make a new edition.
     pub erasures: u64,
     /// The sensitive places.
     pub places: Vec<SensitivePlace>,
     /// The domains that the operator has marked as sensitive.
     pub sites: BTreeSet<String>,
-}
-
-/// When a pseudonym was an objector's: numbers change hands.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Objection {
-    /// The first day, as the tables of pseudonyms number it.
-    pub first_day: u8,
-    /// The last day.
-    pub last_day: u8,
-    /// Whether any record of the month had the number.
-    pub is_known: bool,
 }
 
 /// The list, opened by a command that holds the vault's lock.
@@ -75,24 +76,33 @@ pub struct ExclusionList {
 }
 
 impl ExclusionList {
-    /// Reads the list; one that is missing or damaged has no entries.
+    /// Reads the list, and adds the people that only the vault's copy has; a list that is missing or damaged has no others.
     ///
     /// # Errors
     /// `F19` for the key folder of other data; a fault when the list cannot be read.
     pub fn read(instance: &Instance, vault: &Vault) -> Result<Self> {
         let file = ListFile::read(instance)?;
-        let entries: Entries = match &file {
+        let mut entries = match &file {
             None => check_folder(instance).map(|()| Entries::default())?,
-            Some(file) if file.entries.is_empty() => Entries::default(),
-            Some(file) => postcard::from_bytes(&file.entries)
-                .map_err(|cause| Error::fault_from(Code::F10, cause))?,
+            Some(file) => file.decode()?,
         };
         let stored = file.map(|file| file.header);
         // Without their key, the hashes name nobody.
-        let lacks_key = !entries.objectors.is_empty() && !vault.keys.join("objectors.key").exists();
-        let awaits_officer =
-            lacks_key || state(stored.as_ref(), &vault.manifest) == ListState::Lost;
-        Ok(Self { entries, stored, awaits_officer })
+        let lacks_key =
+            entries.people.has_lasting_names() && !vault.keys.join("objectors.key").exists();
+        let state = state(stored.as_ref(), &vault.manifest);
+        let applied = &vault.manifest.exclusions.edition;
+        if !lacks_key
+            && stored.as_ref().is_none_or(|list| list.edition != *applied || applied.number == 0)
+        {
+            let copy = copy::read(instance, vault)?;
+            if state == ListState::Unapplied {
+                entries.people.join_requests(&copy);
+            } else {
+                entries.people.join(copy);
+            }
+        }
+        Ok(Self { entries, stored, awaits_officer: lacks_key || state == ListState::Lost })
     }
 
     /// Whether the list and the vault have the same entries.
@@ -137,8 +147,15 @@ impl ExclusionList {
             let number = applied.edition.number.max(stored.edition.number) + 1;
             applied.edition = Edition { number, digest };
             applied.replaces = stored.edition.clone();
+            let people = &self.entries.people;
+            applied.mass_changes =
+                people.pending.iter().map(|pending| pending.change.clone()).collect();
+            let is_used = *people != PeopleRecord::default();
+            manifest.objectors =
+                is_used.then(|| copy::write(instance, &batch, people, number)).transpose()?;
         }
-        let header = Header { edition: applied.edition.clone(), awaits_officer };
+        let edition = manifest.exclusions.edition.clone();
+        let header = Header { edition, format: file::FORMAT, ..stored.clone() };
         batch.commit(manifest)?;
         if header == stored { Ok(()) } else { ListFile { header, entries }.write(instance) }
     }
@@ -151,8 +168,7 @@ impl Entries {
             let destroyed = month.parse().and_then(|month| life::destroyed_on(&vault.keys, month));
             manifest.periods.contains_key(month) || !matches!(destroyed, Ok(Some(_)))
         };
-        self.objections.retain(|month, names| is_kept(month) && !names.is_empty());
-        self.objectors_other_names.retain(|month, names| is_kept(month) && !names.is_empty());
+        self.people.forget_months(is_kept);
     }
 }
 
@@ -164,14 +180,14 @@ impl Manifest {
 
 fn state(header: Option<&Header>, manifest: &Manifest) -> ListState {
     let applied = &manifest.exclusions;
-    let Some(Header { edition, awaits_officer }) = header else {
+    let Some(Header { edition, awaits_officer, refused_files, .. }) = header else {
         let had_list = applied.edition.number > 0 && manifest.has_people();
         return if had_list { ListState::Lost } else { ListState::Applied };
     };
     if *awaits_officer {
         ListState::Lost
     } else if *edition == applied.edition || *edition == applied.replaces {
-        ListState::Applied
+        if refused_files.is_empty() { ListState::Applied } else { ListState::Behind }
     } else if edition.number < applied.edition.number {
         ListState::Lost
     } else {
@@ -185,6 +201,13 @@ impl Vault {
     #[must_use]
     pub fn list_state(&self) -> ListState {
         state(self.list.as_ref(), &self.manifest)
+    }
+
+    /// When the newest file that says who objects was written. Its objections hold in every month.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn objections_as_of(&self) -> Option<Timestamp> {
+        self.manifest.periods.values().filter_map(|record| record.objections_as_of).max()
     }
 
     /// Refuses a count unless all exclusions are known to hold.
@@ -217,6 +240,11 @@ impl ListState {
             Self::Unapplied => Some(Obstacle {
                 cause: "nobody is counted, because the data folder is older than the list of exclusions",
                 remedy: "the operator runs `quorate exclusions apply`",
+            }),
+            Self::Behind => Some(Obstacle {
+                cause: "nobody is counted, because the newest file with objections could not be loaded",
+                remedy: "the operator corrects that file or delivers a newer one, and loads it. If none will come, an \
+                         officer runs `quorate exclusions confirm --by NAME --reason TEXT`",
             }),
             Self::Lost => Some(Obstacle {
                 cause: "nobody is counted, because the list of exclusions was lost or may be outdated, and objections \
@@ -253,15 +281,64 @@ pub fn note_restore(instance: &Instance, keys: KeyFolder) -> Result<()> {
 /// Lets people be counted again after a loss, once `record` has put an officer's decision into the ledger.
 ///
 /// # Errors
-/// `I86` unless a list that was made anew waits for that; those of `record`; `I43` while a load runs.
+/// `I86` unless a list that was made anew, or lacks a refused file, waits for that; those of `record`; `I43` while a load runs.
 pub fn confirm(instance: &Instance, record: impl FnOnce() -> Result<()>) -> Result<()> {
     let _lock = VaultLock::take(instance)?;
-    if ListFile::read(instance)?.is_none_or(|file| !file.header.awaits_officer) {
+    let waits =
+        |file: &ListFile| file.header.awaits_officer || !file.header.refused_files.is_empty();
+    let Some(mut file) = ListFile::read(instance)?.filter(waits) else {
         return Err(Error::input(Code::I86, "the list of exclusions waits for no decision")
-            .remedy("`quorate exclusions show` shows its state"));
-    }
+            .remedy("`quorate exclusions show` shows its state, and the id of each mass change"));
+    };
     record()?;
-    set_awaits_officer(instance, false)
+    file.header.awaits_officer = false;
+    file.header.refused_files.clear();
+    file.write(instance)
+}
+
+/// What became of one class of files that say who objects.
+pub struct FilesRead {
+    /// The class: `opt_out` or `customers`.
+    pub class: &'static str,
+    /// When the newest of them was written.
+    pub written: Timestamp,
+    /// Whether any of their objections may have been missed.
+    pub is_refused: bool,
+}
+
+/// Stops counts while the newest file of a class is refused, and lets them go on after one that is no older. The caller holds
+/// the vault's lock.
+///
+/// # Errors
+/// A fault of the machine.
+pub fn note_files(instance: &Instance, vault: &Vault, files: &[FilesRead]) -> Result<()> {
+    let Some(header) = &vault.list else { return Ok(()) };
+    let mut refused: BTreeMap<String, Timestamp> = header.refused_files.clone();
+    for &FilesRead { class, written, is_refused } in files {
+        let is_newest = refused.get(class).is_none_or(|known| *known <= written);
+        // The nightly run tries a refused delivery again, long after newer files have taken its place.
+        if is_newest && is_refused && vault.objections_as_of() <= Some(written) {
+            refused.insert(class.to_owned(), written);
+        } else if is_newest && !is_refused {
+            refused.remove(class);
+        }
+    }
+    if refused == header.refused_files {
+        return Ok(());
+    }
+    let Some(mut file) = ListFile::read(instance)? else { return Ok(()) };
+    file.header.refused_files = refused;
+    file.write(instance)
+}
+
+/// Upgrades from format 8, whose months keep the pseudonyms of accounts that they began with.
+///
+/// # Errors
+/// A fault when the manifest cannot be read or written.
+pub fn note_months_of_format_8(instance: &Instance) -> Result<()> {
+    let mut manifest = Manifest::read(&instance.vault_dir())?;
+    manifest.exclusions.months_of_format_8 = manifest.periods.keys().cloned().collect();
+    manifest.replace(&instance.vault_dir())
 }
 
 fn set_awaits_officer(instance: &Instance, awaits_officer: bool) -> Result<()> {

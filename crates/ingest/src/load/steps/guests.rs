@@ -69,7 +69,8 @@ impl Load<'_> {
         cells.deployment(without_nought(text_of(chunk.text(events::CELL_ID), row)?), day).ok()?;
         let id = self.ids.read(text_of(chunk.text(events::SUBSCRIBER_ID), row)).ok()?;
         let name = self.pseudonymiser.subscriber(&id);
-        (self.people.register.find(name).is_empty() && !self.objectors.hold(&id)).then_some(name)
+        (self.people.register.find(name).is_empty() && !self.permissions.objects(&id))
+            .then_some(name)
     }
 
     /// The ordinals of all guests of the period.

@@ -1,11 +1,12 @@
 //! Holds a batch whose list changes too much at once, until the operator decides.
 //!
-//! Only totals decide this, as they decide whether any load is accepted (privacy model §10). Objections are no
-//! change unless nearly everybody makes one, and apply although their batch is held (`attempt.rs`).
+//! Only totals decide this, as they decide whether any load is accepted (privacy model §10). An engineer decides on changes
+//! of the data. Changes of objections and consent are an officer's to decide (`../permissions.rs`).
 
 use std::collections::BTreeMap;
 
 use error::{Code, Error, Result};
+use vault::exclusions::{MASS_PEOPLE, MASS_PERCENT, is_mass};
 use vault::list_history::{AcceptedChange, Dating};
 
 use super::Load;
@@ -16,17 +17,8 @@ use crate::record::schema::Class;
 use crate::reports::load_report::IngestReport;
 use crate::sources::discovery::SourceFile;
 
-/// 10 % of the people: several times as many as leave or move house in a month.
-const PEOPLE_PERCENT: u64 = 10;
-
-/// 50 people: fewer make no published group.
-const PEOPLE_LEAST: u64 = 50;
-
 /// The name under which a list's share of second and further SIMs is recorded beside its gaps.
 const FURTHER_SIMS: &str = "further SIMs";
-
-/// The same for its share of SIMs without a consent.
-const NO_CONSENT: &str = "no consent";
 
 /// 2 % of the cells: masts are moved one by one.
 const CELLS_PERCENT: u64 = 2;
@@ -43,7 +35,6 @@ impl Load<'_> {
     /// Refuses the batch, unless the operator accepts its changes; a plan reports the refusal.
     pub(super) fn hold(&mut self, change: Error, report: &mut IngestReport) -> Result<()> {
         let Some(reason) = self.accepted else {
-            self.is_held.set(true);
             return self.refuse(change, report);
         };
         report.warnings.push(format!("accepted ({reason}): {}", change.what()));
@@ -57,8 +48,7 @@ impl Load<'_> {
 
     /// Whether so many people make a mass change.
     pub(super) fn are_many_people(&self, people: u64) -> bool {
-        people >= PEOPLE_LEAST
-            && 100 * people >= PEOPLE_PERCENT * u64::from(self.record.customers())
+        is_mass(people, self.record.customers().into())
     }
 
     /// Notes a mass change of the people who were loaded; `contradicted` of them get other attributes.
@@ -70,7 +60,6 @@ impl Load<'_> {
             (left_out, leaves_out.as_str()),
             (contradicted, "get another gender, age or home"),
             (self.people.moved.contracts_cut, "lose a number"),
-            (self.people.moved.consents_lost, "lose their consent"),
         ];
         if let Some((people, change)) =
             changes.into_iter().find(|(people, _)| self.are_many_people(*people))
@@ -109,7 +98,7 @@ impl Load<'_> {
         if let Some(usual) = usual.filter(|usual| is_first && !usual.is_empty()) {
             for (gap, &sims) in &gaps {
                 let (now, before) = (percent(sims), usual.get(gap).copied().unwrap_or_default());
-                if sims >= PEOPLE_LEAST && now >= before + PEOPLE_PERCENT {
+                if sims >= MASS_PEOPLE && now >= before + MASS_PERCENT {
                     let what = format!(
                         "{gap} applies to {now} % of the SIMs, after {before} % in {month}"
                     );
@@ -119,57 +108,17 @@ impl Load<'_> {
             // However the accounts were lost, each SIM of a person would count as somebody else.
             let (now, before) =
                 (percent(further_sims), usual.get(FURTHER_SIMS).copied().unwrap_or_default());
-            if 2 * (now + 1) <= before && (before - now) * rows.read >= 100 * PEOPLE_LEAST {
+            if 2 * (now + 1) <= before && (before - now) * rows.read >= 100 * MASS_PEOPLE {
                 let what = format!(
                     "its accounts join {now} % of the SIMs to another of the same person, after {before} % in {month}"
                 );
                 self.mass_changes.entry(Class::Customers).or_insert(what);
             }
         }
-        // A column that was reset would count people who never consented. One that was empty before is only mended.
-        let last = if is_first { usual } else { Some(&self.lists.history.gaps_percent) };
-        let share_before =
-            |gap: &str| last.and_then(|gaps| gaps.get(gap)).copied().unwrap_or_default();
-        let (refused_before, refusing) = (
-            share_before(NO_CONSENT).saturating_sub(share_before("empty consent_vas")),
-            rows.kept.saturating_sub(rows.consenting),
-        );
-        if 200 * refusing < rows.kept
-            && refused_before >= PEOPLE_PERCENT
-            && refused_before * rows.kept >= 100 * PEOPLE_LEAST
-        {
-            self.mass_changes
-                .entry(Class::Customers)
-                .or_insert(format!("everybody consents, where {refused_before} % did not"));
-        }
-        gaps.insert(NO_CONSENT.to_owned(), refusing);
         gaps.insert(FURTHER_SIMS.to_owned(), further_sims);
         self.lists.history.gaps_percent =
             gaps.into_iter().map(|(gap, sims)| (gap, percent(sims))).collect();
         Ok(())
-    }
-
-    /// Refuses customer files in which nearly everybody objects. Their column is taken for inverted or reset, and so for no
-    /// objection at all: it would delete every month, beyond repair.
-    pub(super) fn check_objecting(
-        &self,
-        file: &SourceFile,
-        objecting: u64,
-        rows: u64,
-    ) -> Result<()> {
-        let known = [self.period, self.period.before()?]
-            .map(|month| u64::from(self.vault.record(month).customers()));
-        let known = known.into_iter().find(|people| *people > 0).unwrap_or_default();
-        if self.accepted.is_some()
-            || known < PEOPLE_LEAST
-            || 10 * objecting < 9 * known
-            || 4 * rows.saturating_sub(objecting) > known
-        {
-            return Ok(());
-        }
-        Err(Error::input(Code::I27, format!("the list of customers waits for a decision: {objecting} of its {rows} rows object"))
-            .at(file.path.display())
-            .remedy("check whether `opt_out` is inverted, and deliver the right list; if they all object: `quorate ingest --accept-changes REASON SOURCE`, which deletes their rows for good"))
     }
 
     /// Notes a mass change of cells, or warns of a smaller one. Who replaces days with a list has decided.
@@ -192,6 +141,11 @@ impl Load<'_> {
         files: &[SourceFile],
         report: &mut IngestReport,
     ) -> Result<()> {
+        let customers =
+            files.iter().find(|file| file.is_list() && file.mapping.class == Class::Customers);
+        if let Some((refusal, list)) = self.refusal.take().zip(customers) {
+            self.refuse(refusal.at(list.path.display()), report)?;
+        }
         for (class, what) in std::mem::take(&mut self.mass_changes) {
             let Some(first) = files.iter().find(|file| file.mapping.class == class) else {
                 continue;
@@ -216,7 +170,7 @@ impl Load<'_> {
             };
             let change = Error::input(Code::I27, format!("the list of {} waits for a decision: {what}", class.name()))
                 .at(first.path.display())
-                .allowed(format!("changes to under {PEOPLE_PERCENT} % of the people and {CELLS_PERCENT} % of the cells"))
+                .allowed(format!("changes to under {MASS_PERCENT} % of the people and {CELLS_PERCENT} % of the cells"))
                 .remedy(format!(
                     "if the list is wrong, deliver the right one; if it is right: {choices}. Until then only the objections \
                      of this batch are loaded"

@@ -86,24 +86,9 @@ impl Load<'_> {
                 format!("no homes were carried over, since {month} has no stays or no key; `migration` needs 11 more months")
             }));
         };
-        let links = self.links(files, (&before, &Pseudonymiser::new(&key)), first)?;
+        let earlier = Pseudonymiser::of_month(&key, self.vault, month);
+        let links = self.links(files, (&before, &earlier), first)?;
         self.store_homes(month, &links, first).map(|()| None)
-    }
-
-    /// A warning if more than `objected` people object now, and a later month already holds their homes.
-    pub(super) fn carried_before(&self, objected: u64) -> Result<Option<String>> {
-        let has_homes = |it: &Period| {
-            *it > self.period && !self.vault.record(*it).earlier_homes.days.is_empty()
-        };
-        let later = self.vault.periods()?.into_iter().rfind(has_homes);
-        let later = later.filter(|_| self.record.objected > objected);
-        Ok(later.map(|last| {
-            format!(
-                "the months up to {last} already hold the homes of people who now object in {}, and `migration` \
-                 counts them: give their numbers to `quorate subject object`",
-                self.period
-            )
-        }))
     }
 
     fn store_homes(&mut self, month: Period, links: &[(u32, u32)], first: u32) -> Result<()> {

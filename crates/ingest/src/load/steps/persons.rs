@@ -9,11 +9,14 @@ use roaring::{RoaringBitmap, RoaringTreemap};
 
 use super::Load;
 use crate::checks::objection_matches::Listed;
+use crate::mapping::Mapping;
 use crate::people::customer_corrections::Told;
+use crate::people::customer_row::CustomerRow;
 use crate::people::customers::{
     Customers, Exclusions, Folded, Joined, Limits, Refused, Sim, fold_contracts,
 };
 use crate::people::holders::{EVERY_DAY, Holders, NewHolders};
+use crate::people::permissions::Renewals;
 use crate::people::register::Status;
 use crate::people::roster::{Authority, Changes, Target};
 use crate::people::spill::{PARTITIONS, SpillPartitions};
@@ -22,14 +25,15 @@ use crate::readers::rows::{Chunk, flag_of, text_of, value_of};
 use crate::readers::tally::Tally;
 use crate::record::calendar::ALWAYS;
 use crate::record::calendar::DaySet;
-use crate::record::fields::{customers, events, opt_out, web};
+use crate::record::fields::{events, opt_out, web};
 use crate::record::network_codes::country_of;
 use crate::record::rejection::Reason;
 use crate::record::schema::Class;
-use crate::reports::batch_tallies::Book;
+use crate::removal::exclusions::MonthObjections;
 use crate::reports::load_report::IngestReport;
 use crate::sources::discovery::SourceFile;
 use error::Result;
+use vault::exclusions::month_number;
 use vault::list_history::Effect;
 use vault::people::Attributes;
 use vault::table;
@@ -46,12 +50,12 @@ fn too_young(out: &Exclusions, of: u64) -> Option<String> {
     ))
 }
 
-/// The rows of a customer file that object.
-fn objections_in(chunk: &Chunk) -> u64 {
-    chunk
-        .numbered()
-        .map(|(row, _)| u64::from(flag_of(chunk.flag(customers::OPT_OUT), row) == Some(true)))
-        .sum()
+/// A line of a list of objections.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct ListedId {
+    pseudonym: u128,
+    /// Whether the objection is final, and not part of a mass change that an officer has yet to confirm or has rejected.
+    is_settled: bool,
 }
 
 /// Takes refused rows back from the tallies of their files, each of which comes with the number of rows before it.
@@ -67,7 +71,7 @@ fn count_refused(refused: Refused, read: &mut [(&SourceFile, u64, Tally)]) {
 }
 
 impl<'door> Load<'door> {
-    /// A person who objects is never loaded from now on, and is excluded if already loaded.
+    /// Checks the lists of objections, and makes them hold in a month that had nobody when they were taken.
     pub(super) fn objections<'file>(
         &mut self,
         files: impl Iterator<Item = &'file SourceFile>,
@@ -83,24 +87,26 @@ impl<'door> Load<'door> {
                 self.listed.place = file.path.display().to_string();
             }
             let mut changes = Changes::default();
-            let mut first = BTreeSet::new();
-            for id in ids {
+            for ListedId { pseudonym: id, is_settled } in ids {
                 let known = self.people.register.find(id);
                 let is_known = known.iter().any(|it| it.1 != Status::FORETOLD);
-                if !known.iter().any(|it| it.1.objected()) {
-                    first.insert(id);
-                }
                 if is_list {
                     self.listed.add(id, is_known);
+                }
+                if !is_settled {
+                    continue;
                 }
                 changes.excluded.extend(known.iter().filter_map(|it| it.1.holder()));
                 let status = if is_known { Status::OUT } else { Status::FORETOLD };
                 changes.targets.push((id, ALWAYS, Target::Known(status)));
             }
             let persons = changes.excluded.iter().copied().collect();
-            self.month_objections.note_names_of(&persons, &self.people.register);
-            self.record.objected += u64::try_from(first.len()).unwrap_or_default();
+            MonthObjections::of(&mut self.permissions.record, self.period)
+                .note_names_of(&persons, &self.people.register);
             self.people.apply(changes, &mut self.record)?;
+        }
+        if self.listed.is_there {
+            self.note_list();
         }
         // Lists that came before any customer are checked with the first ones.
         if self.record.persons == 0 {
@@ -113,16 +119,26 @@ impl<'door> Load<'door> {
         }
         self.listed.settle();
         if self.record.persons == 0 {
-            // The month may have had objections before a restore took it away.
-            let earlier =
-                self.month_objections.lacking_in(&self.people.register, &self.people.excluded);
+            // The month may have got objections while it had only a key, or before a restore took it away.
+            let earlier = MonthObjections::of(&mut self.permissions.record, self.period)
+                .lacking_in(&self.people.register, &self.people.excluded);
             self.people.apply(earlier, &mut self.record)?;
         }
         Ok(())
     }
 
+    /// Records that the month has a list, and how many numbers its lists have together.
+    fn note_list(&mut self) {
+        let (record, month) = (&mut self.permissions.record, Some(month_number(self.period)));
+        record.newest_list = record.newest_list.max(month);
+        let objectors = record.settled.objectors.values();
+        let listed = objectors.filter(|objector| !objector.is_account && objector.on_list == month);
+        self.record.objected =
+            self.record.objected.max(u64::try_from(listed.count()).unwrap_or_default());
+    }
+
     /// The pseudonyms on a list of objections.
-    fn objectors_of(&mut self, file: &SourceFile) -> Result<(Vec<u128>, Tally)> {
+    fn objectors_of(&mut self, file: &SourceFile) -> Result<(Vec<ListedId>, Tally)> {
         let (mut ids, mut round) = (Vec::new(), BTreeMap::new());
         let is_list = file.only.is_none();
         let mut tally = self.read("objections", file, |load, chunk, tally| {
@@ -146,26 +162,22 @@ impl<'door> Load<'door> {
                             }
                         }
                     }
-                    let earlier_names = load.earlier_objections.names_of(&id);
+                    let listed =
+                        ListedId { pseudonym, is_settled: load.permissions.is_settled(&id) };
                     if id.is_round() {
-                        let (rows, _) = round
-                            .entry(pseudonym)
-                            .or_insert((RoaringTreemap::new(), earlier_names));
-                        rows.insert(number);
+                        round.entry(listed).or_insert_with(RoaringTreemap::new).insert(number);
                     } else {
-                        load.earlier_objections.note_listed(earlier_names);
-                        ids.push(pseudonym);
+                        ids.push(listed);
                     }
                 }
             }
             Ok(())
         })?;
-        for (id, (rows, earlier_names)) in round {
+        for (id, rows) in round {
             if rows.len() > 1 {
                 // A spreadsheet made one number of several.
                 tally.refuse(Reason::RoundedId, &rows);
             } else {
-                self.earlier_objections.note_listed(earlier_names);
                 ids.push(id);
             }
         }
@@ -188,13 +200,12 @@ impl<'door> Load<'door> {
         // The newest row about somebody counts.
         let mut files: Vec<&SourceFile> = files.collect();
         files.sort_by_key(|it| it.written());
-        let mut objecting_rows = 0;
+        let mut renewals = Renewals::default();
         for file in files {
             let (own, mut rows) = ((rows_before, &*file.mapping), 0);
             let tally = self.read("customers", file, |load, chunk, tally| {
                 rows = chunk.first_row + u64::try_from(chunk.rows).unwrap_or_default();
-                objecting_rows += objections_in(chunk);
-                load.earlier_objections.note_customers(chunk, &load.ids, Some(&file.mapping));
+                load.meet_customers(chunk, &file.mapping, &mut renewals);
                 let taken =
                     load.customer_reader(postcodes).take(chunk, own, tally, &mut by_subscriber);
                 taken.map(|it| objecting.extend(it))
@@ -203,7 +214,7 @@ impl<'door> Load<'door> {
             rows_before += rows;
         }
         let Some(&(first, ..)) = read.first() else { return Ok(()) };
-        self.check_objecting(first, objecting_rows, rows_before)?;
+        objecting.append(&mut renewals.accounts);
         self.leave_out(objecting)?;
         let sims_max = usize::from(first.mapping.accounts.max_sims);
         let (mut by_account, mut joined) =
@@ -280,9 +291,22 @@ impl<'door> Load<'door> {
         report.sims_excluded = out;
         let authority = Authority { days: standing.governed, is_overtaken };
         let told = self.people.take_in(arrivals, authority, &mut self.record)?;
+        self.permissions.renew(renewals, &self.people.register);
         self.check_customer_ids_last(first, &named, report)?;
         self.note_doubts(marks, &limits.holders, mixed)?;
         self.revise_people(told, people_before, as_of, report)
+    }
+
+    /// Looks the rows of a customer file up in the record of people.
+    fn meet_customers(&mut self, chunk: &Chunk, mapping: &Mapping, renewals: &mut Renewals) {
+        let record = &self.permissions.record;
+        if !record.has_lasting_names() && record.other_names.is_empty() {
+            return;
+        }
+        let rows = chunk.numbered().map(|(row, _)| row).chain(chunk.refused());
+        for row in rows.filter_map(|row| CustomerRow::read(chunk, row, &self.ids, mapping)) {
+            self.permissions.meet(&row, self.period, renewals);
+        }
     }
 
     /// Applies what a list that was written `as_of` says of the people in the first `tables`, and weighs its changes.
@@ -351,33 +375,6 @@ impl<'door> Load<'door> {
             self.people.excluded.suspended.extend(corrected.replaced);
         }
         Ok(corrected.contradicted)
-    }
-
-    /// Takes the objections of customer files that are not loaded.
-    pub(super) fn objections_of_customers(&mut self, postcodes: &Postcodes) -> Result<()> {
-        let (mut names, mut book) = (Vec::new(), Book::default());
-        let (files, mut objecting_rows, mut all_rows) =
-            (std::mem::take(&mut self.lists.objections_only), 0, 0);
-        for file in &files {
-            let tally = self.read("objections", file, |load, chunk, tally| {
-                objecting_rows += objections_in(chunk);
-                load.earlier_objections.note_customers(chunk, &load.ids, None);
-                let reader = load.customer_reader(postcodes);
-                let readable =
-                    chunk.numbered().filter_map(|(row, number)| tally.add(number, Ok(row)));
-                let rows = readable.chain(chunk.refused());
-                names.extend(rows.flat_map(|row| reader.new_objection(chunk, row, &file.mapping)));
-                Ok(())
-            })?;
-            all_rows += tally.read;
-            book.add(file, tally);
-        }
-        files
-            .first()
-            .map_or(Ok(()), |first| self.check_objecting(first, objecting_rows, all_rows))?;
-        // In a file that cannot be read, another column may stand in the place of the objections.
-        book.check_shares()?;
-        self.leave_out(names)
     }
 
     /// What is known of the holders, and the writer of what this batch adds.
@@ -486,7 +483,7 @@ impl<'door> Load<'door> {
             register: &self.people.register,
             excluded: &self.people.excluded,
             postcodes,
-            objectors: &self.objectors,
+            permissions: self.permissions,
             period: self.period,
             calendar: &self.calendar,
         }
@@ -512,15 +509,14 @@ impl<'door> Load<'door> {
                     mcc.is_some_and(|it| !home.contains(&it))
                 };
                 let rows = chunk.numbered().filter(|it| !abroad(it.0));
-                let ids = rows.filter_map(|(row, _)| {
-                    let id = load.ids.read(text_of(chunk.text(id_field), row)).ok()?;
-                    (!load.objectors.hold(&id)).then(|| load.pseudonymiser.subscriber(&id))
-                });
-                for name in ids {
+                let ids = rows
+                    .filter_map(|(row, _)| load.ids.read(text_of(chunk.text(id_field), row)).ok());
+                for id in ids {
+                    let name = load.pseudonymiser.subscriber(&id);
                     match load.people.register.find(name).first() {
-                        None => names.push(name),
+                        None if !load.permissions.objects(&id) => names.push(name),
                         Some((_, Status::FORETOLD)) => objected.push(name),
-                        Some(_) => {}
+                        _ => {}
                     }
                 }
                 // Sorting only when the list has doubled keeps it at twice the people.

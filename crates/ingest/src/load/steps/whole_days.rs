@@ -15,8 +15,11 @@ use vault::people::Attributes;
 use vault::table::{self, Table, column};
 use vault::visit::NO_HOUR;
 
+use vault::uncounted::ByConsent;
+
 use super::Load;
 use crate::checks::usual_days::{Feed, Judge, Seen};
+use crate::people::roster::Excluded;
 use crate::record::calendar::Calendar;
 use crate::record::schema::Class;
 use crate::reports::load_report::IngestReport;
@@ -131,29 +134,34 @@ impl Load<'_> {
         Ok(())
     }
 
+    /// The persons whose rows of a class say nothing of whether a day is whole: those who are not counted, or who have
+    /// withdrawn the consent that these rows need.
+    fn unseen(&self, class: Class, excluded: &Excluded) -> RoaringBitmap {
+        let mut persons = excluded.all();
+        let by_consent = ByConsent::of(&self.record, Some(&self.lists.history));
+        if if class == Class::Web { by_consent.web } else { by_consent.events } {
+            persons.extend(excluded.withdrawals.keys());
+        }
+        persons
+    }
+
     fn feed(&self, class: Class, intake: &Intake) -> Result<SealedFeed<'_>> {
         let mut months = BTreeMap::from([(
             self.period,
-            self.month(class, self.period, &self.record, self.people.excluded.all(), &|stored| {
-                self.staged_or_stored(stored)
-            })?,
+            self.month(
+                class,
+                self.period,
+                &self.record,
+                self.unseen(class, &self.people.excluded),
+                &|stored| self.staged_or_stored(stored),
+            )?,
         )]);
         let before = self.period.before()?;
         let record = self.vault.record(before);
         // The keys of the month before may be gone, and a fault of that month holds up no load of this one.
         let read_before = || {
-            let excluded = record
-                .excluded
-                .as_ref()
-                .map(|stored| self.vault.table(stored)?.persons())
-                .transpose()?;
-            self.month(
-                class,
-                before,
-                &record,
-                excluded.into_iter().flatten().collect(),
-                &|stored| self.vault.table(stored),
-            )
+            let unseen = self.unseen(class, &Excluded::read(self.vault, &record)?);
+            self.month(class, before, &record, unseen, &|stored| self.vault.table(stored))
         };
         months.extend(read_before().ok().map(|month| (before, month)));
         Ok(SealedFeed {

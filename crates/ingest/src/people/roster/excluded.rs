@@ -1,12 +1,13 @@
 //! The loaded persons whom no count includes, and why.
 //!
-//! Guarantee: a purge deletes only the rows of those who objected, were erased or are children. Every other cause may be
-//! an error of a customer list, so the rows are kept, and count again once a list vouches for the person.
+//! Guarantee: a purge deletes only the rows of those who objected, were erased or are children, and those whose consent was
+//! withdrawn. Every other cause may be an error of a file, so the rows are kept, and count again once it is corrected.
 
 use std::collections::BTreeMap;
+use std::path::Path;
 use std::sync::Arc;
 
-use arrow::array::{UInt8Array, UInt32Array, UInt64Array};
+use arrow::array::{RecordBatch, UInt8Array, UInt32Array, UInt64Array};
 use arrow::datatypes::DataType;
 use error::Result;
 use roaring::RoaringBitmap;
@@ -15,16 +16,35 @@ use vault::batch::Batch;
 use vault::keys::TableKeys;
 use vault::manifest::{PeriodRecord, Stored};
 use vault::table::{self, TableWriter, column};
+use vault::uncounted::{
+    DAYS_TO_DELETE_COLUMN, FLAGS_COLUMN, IS_COUNTED, OBJECTION_PENDING, VOID_DAYS_COLUMN,
+    WITHDRAWAL_PENDING,
+};
 
 use crate::record::calendar::DaySet;
 
-/// Counts read the first column alone. Formats up to 7 had no other, and deleted the rows of everybody in it.
-const COLUMNS: [(&str, DataType); 4] = [
+/// Counts read the first column and the last three, which format 8 lacked. Formats up to 7 had the first alone, and deleted
+/// the rows of everybody in it.
+const COLUMNS: [(&str, DataType); 7] = [
     ("person", DataType::UInt32),
     ("cause", DataType::UInt8),
     ("event_days", DataType::UInt64),
     ("web_days", DataType::UInt64),
+    ("flags", DataType::UInt8),
+    ("void_days", DataType::UInt64),
+    ("days_to_delete", DataType::UInt64),
 ];
+
+/// What a withdrawal of consent does to a person's rows that need consent.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Withdrawal {
+    /// The days of which no such row is stored any more.
+    pub void_days: DaySet,
+    /// Those of them that may still have some. Until a purge has deleted these, counts skip all of the person's.
+    pub days_to_delete: DaySet,
+    /// Whether a withdrawal is part of a mass change that waits for an officer. Counts skip the rows, and they are kept.
+    pub is_pending: bool,
+}
 
 /// Days of events, and days of web records.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -47,6 +67,10 @@ pub struct Excluded {
     /// On these days they hold rows of a number that now leads to another person. To count both would count one
     /// human twice (privacy model §1), so they wait until the days are read again.
     pub entangled: BTreeMap<u32, DaysByClass>,
+    /// Their objections are part of a mass change that waits for an officer.
+    pub pending: RoaringBitmap,
+    /// They are counted, but have withdrawn a consent.
+    pub withdrawals: BTreeMap<u32, Withdrawal>,
 }
 
 impl Excluded {
@@ -60,7 +84,7 @@ impl Excluded {
         let path = vault.table(stored)?;
         table::read(&path, |batch| {
             let persons: &UInt32Array = column(batch, 0, &path)?;
-            if batch.num_columns() < COLUMNS.len() {
+            if batch.num_columns() == 1 {
                 all.objected.extend(persons.values());
                 return Ok(());
             }
@@ -82,10 +106,51 @@ impl Excluded {
                     DaysByClass { events: events.value(row), web: web.value(row) },
                 );
             }
+            if batch.num_columns() > FLAGS_COLUMN {
+                all.read_restrictions(batch, &path)?;
+            }
             Ok(())
         })?;
         all.suspended |= &all.changed_hands;
         Ok(all)
+    }
+
+    fn read_restrictions(&mut self, batch: &RecordBatch, path: &Path) -> Result<()> {
+        let persons: &UInt32Array = column(batch, 0, path)?;
+        let flags: &UInt8Array = column(batch, FLAGS_COLUMN, path)?;
+        let void: &UInt64Array = column(batch, VOID_DAYS_COLUMN, path)?;
+        let to_delete: &UInt64Array = column(batch, DAYS_TO_DELETE_COLUMN, path)?;
+        for (row, &person) in persons.values().iter().enumerate() {
+            if flags.value(row) & OBJECTION_PENDING != 0 {
+                self.pending.insert(person);
+            }
+            let withdrawal = Withdrawal {
+                void_days: void.value(row),
+                days_to_delete: to_delete.value(row),
+                is_pending: flags.value(row) & WITHDRAWAL_PENDING != 0,
+            };
+            if withdrawal != Withdrawal::default() {
+                self.withdrawals.insert(person, withdrawal);
+            }
+        }
+        Ok(())
+    }
+
+    fn withdrawal(&self, person: u32) -> Withdrawal {
+        self.withdrawals.get(&person).copied().unwrap_or_default()
+    }
+
+    fn flags(&self, person: u32) -> u8 {
+        (u8::from(!self.contains(person)) * IS_COUNTED)
+            | (u8::from(self.pending.contains(person)) * OBJECTION_PENDING)
+            | (u8::from(self.withdrawal(person).is_pending) * WITHDRAWAL_PENDING)
+    }
+
+    /// The days whose rows a purge deletes where they need consent, by person.
+    #[must_use]
+    pub fn days_to_delete(&self) -> BTreeMap<u32, DaySet> {
+        let all = self.withdrawals.iter().map(|(person, days)| (*person, days.days_to_delete));
+        all.filter(|(_, days)| *days != 0).collect()
     }
 
     /// Stages them as the table `stem`.
@@ -93,7 +158,8 @@ impl Excluded {
     /// # Errors
     /// A fault when the disk is full.
     pub fn write(&self, batch: &Batch, stem: &str, keys: &TableKeys) -> Result<Option<Stored>> {
-        let persons = self.all();
+        let mut persons = self.all();
+        persons.extend(self.withdrawals.keys());
         if persons.is_empty() {
             return Ok(None);
         }
@@ -107,12 +173,16 @@ impl Excluded {
         let days = || {
             persons.iter().map(|person| self.entangled.get(&person).copied().unwrap_or_default())
         };
+        let withdrawals = || persons.iter().map(|person| self.withdrawal(person));
         let mut writer = TableWriter::stage(batch, stem, &COLUMNS, keys)?;
         writer.write(vec![
             Arc::new(UInt32Array::from_iter_values(&persons)),
             Arc::new(UInt8Array::from_iter_values(persons.iter().map(cause))),
             Arc::new(UInt64Array::from_iter_values(days().map(|days| days.events))),
             Arc::new(UInt64Array::from_iter_values(days().map(|days| days.web))),
+            Arc::new(UInt8Array::from_iter_values(persons.iter().map(|person| self.flags(person)))),
+            Arc::new(UInt64Array::from_iter_values(withdrawals().map(|days| days.void_days))),
+            Arc::new(UInt64Array::from_iter_values(withdrawals().map(|days| days.days_to_delete))),
         ])?;
         writer.finish().map(Some)
     }
@@ -120,7 +190,7 @@ impl Excluded {
     /// Everybody whom counts drop.
     #[must_use]
     pub fn all(&self) -> RoaringBitmap {
-        let mut all = self.to_delete() | &self.suspended;
+        let mut all = self.to_delete() | &self.suspended | &self.pending;
         all.extend(self.entangled.keys());
         all
     }
@@ -134,7 +204,7 @@ impl Excluded {
     /// Whether counts drop a person.
     #[must_use]
     pub fn contains(&self, person: u32) -> bool {
-        [&self.objected, &self.children, &self.suspended]
+        [&self.objected, &self.children, &self.suspended, &self.pending]
             .iter()
             .any(|persons| persons.contains(person))
             || self.entangled.contains_key(&person)

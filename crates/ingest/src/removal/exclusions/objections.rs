@@ -2,38 +2,38 @@
 //!
 //! Proof: ../../../../vault/src/vault/exclusions.md.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use publication::Period;
-use vault::exclusions::{Entries, Objection};
+use vault::exclusions::{MonthRestrictions, Objection, PeopleRecord};
 
-use crate::people::register::{Register, Status};
+use crate::people::register::{Register, Status, overlap};
 use crate::people::roster::{Changes, Excluded, Target};
 use crate::record::calendar::{ALWAYS, Tenure};
 
-/// The pseudonyms of those who objected in a month.
+/// Whether an objection is that of the holder who has its pseudonym on these days. One without dates is every holder's.
+pub fn reaches(objection: Objection, tenure: Tenure) -> bool {
+    let days = (objection.first_day, objection.last_day);
+    days == ALWAYS || overlap(days, tenure)
+}
+
+/// The pseudonyms of those whose objections are settled in a month.
 pub struct MonthObjections<'list> {
-    by_name: &'list mut BTreeMap<u128, Objection>,
+    month: &'list mut MonthRestrictions,
 }
 
 impl<'list> MonthObjections<'list> {
-    pub fn of(entries: &'list mut Entries, period: Period) -> Self {
-        Self { by_name: entries.objections.entry(period.to_string()).or_default() }
+    pub fn of(record: &'list mut PeopleRecord, period: Period) -> Self {
+        Self { month: record.settled.month_mut(period) }
     }
 
-    /// Adds a name that was an objector's on some days, and returns whether that is news. Two tenures become one that spans both.
-    pub fn note(&mut self, name: u128, (first_day, last_day): Tenure, status: Status) -> bool {
-        // A contract outside the month has no day.
-        if first_day > last_day {
-            return false;
-        }
-        let before = self.by_name.get(&name).copied();
+    /// Adds a name as a register has it. That shows whose the name is, so the objection is not every holder's.
+    fn note(&mut self, name: u128, (first_day, last_day): Tenure, status: Status) {
         let is_known = status != Status::FORETOLD;
-        let noted = self.by_name.entry(name).or_insert(Objection { first_day, last_day, is_known });
-        noted.first_day = noted.first_day.min(first_day);
-        noted.last_day = noted.last_day.max(last_day);
-        noted.is_known |= is_known;
-        before != Some(*noted)
+        let is_dated =
+            self.month.objections.get(&name).is_some_and(|known| known.last_day < ALWAYS.1);
+        let last_day = if is_dated { last_day.min(ALWAYS.1 - 1) } else { last_day };
+        self.month.add_objection(name, Objection { first_day, last_day, is_known });
     }
 
     /// Adds the names that a register has as objectors'.
@@ -59,19 +59,17 @@ impl<'list> MonthObjections<'list> {
     /// What makes all these objections hold in a month with this register.
     pub fn lacking_in(&self, register: &Register, excluded: &Excluded) -> Changes {
         let mut changes = Changes::default();
-        for (&name, objection) in &*self.by_name {
+        for (&name, objection) in &self.month.objections {
             let (holders, days) = (register.find(name), (objection.first_day, objection.last_day));
             if holders.is_empty() {
                 let status = if objection.is_known { Status::OUT } else { Status::FORETOLD };
                 changes.targets.push((name, days, Target::Known(status)));
                 continue;
             }
-            let is_lacking = |&((first_day, last_day), status): &(Tenure, Status)| {
-                let is_objector = days == ALWAYS
-                    || first_day.max(objection.first_day) <= last_day.min(objection.last_day);
+            let is_lacking = |&(tenure, status): &(Tenure, Status)| {
                 let is_out =
                     status.holder().is_some_and(|person| excluded.objected.contains(person));
-                is_objector && !status.objected() && !is_out
+                reaches(*objection, tenure) && !status.objected() && !is_out
             };
             if !holders.iter().any(is_lacking) {
                 continue;

@@ -18,7 +18,7 @@ use vault::{PersonCopy, Vault};
 
 use super::{Month, read};
 use crate::people::holders::{EVERY_DAY, Holders};
-use crate::people::objectors::Objectors;
+use crate::people::permissions::Permissions;
 use crate::people::pseudonym::{Mark, token};
 use crate::people::register::Status;
 use crate::people::roster::tokens;
@@ -94,10 +94,10 @@ pub fn export_since(
 ) -> Result<Vec<SubjectCopy>> {
     let vault = Vault::open(instance)?;
     let (_, ids) = read(instance, &vault, text)?;
-    let objectors = Objectors::read(&vault, instance)?;
+    let permissions = Permissions::read(instance, &vault)?;
     let empty = |id| SubjectCopy {
         held: false,
-        objected: objectors.hold(id),
+        objected: permissions.objects(id),
         periods: Vec::new(),
         note: None,
     };
@@ -113,7 +113,7 @@ pub fn export_since(
         for (id, (copy, holders)) in ids.iter().zip(&mut all) {
             let (pseudonym, statuses) = month.find(id);
             if let Some(objected) = month.objected(id) {
-                copy.objected = objected || objectors.hold(id);
+                copy.objected = objected || permissions.objects(id);
             }
             copy.held |= statuses.iter().any(|it| *it != Status::FORETOLD);
             if statuses.contains(&Status::OUT) || statuses.contains(&Status::GONE) {

@@ -1,15 +1,22 @@
 //! The file `exclusions` of the key folder: a line of JSON that names its edition, and then its entries in postcard.
 
+use std::collections::BTreeMap;
 use std::fs::{self, File};
 use std::io::{BufRead, BufReader, ErrorKind, Read};
 
 use error::{Code, Error, Result, io_error};
+use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
+use super::Entries;
+use super::legacy::EntriesOfFormat8;
 use crate::instance::Instance;
 use crate::vault::manifest::Edition;
 
 const NAME: &str = "exclusions";
+
+/// The format of the data folder that last changed the layout of the entries.
+pub(super) const FORMAT: u32 = 9;
 
 /// No header is as long, so a damaged file is not searched for the end of one.
 const HEADER_BYTES_MAX: u64 = 1_024;
@@ -21,6 +28,12 @@ pub(crate) struct Header {
     pub edition: Edition,
     /// Whether entries may be missing, because the file was made anew or may be an older copy.
     pub awaits_officer: bool,
+    /// The layout of the entries; format 8 did not say.
+    #[serde(default)]
+    pub format: u32,
+    /// By class, when the newest file with objections was written, if it could not be loaded.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub refused_files: BTreeMap<String, Timestamp>,
 }
 
 /// The whole file.
@@ -53,6 +66,18 @@ impl ListFile {
         let header = serde_json::from_slice::<Header>(&bytes).ok();
         let header = header.filter(|header| header.edition.digest == digest(&entries));
         Ok(header.map(|header| Self { header, entries }))
+    }
+
+    /// Its entries.
+    pub fn decode(&self) -> Result<Entries> {
+        let entries = if self.entries.is_empty() {
+            Ok(Entries::default())
+        } else if self.header.format < FORMAT {
+            postcard::from_bytes::<EntriesOfFormat8>(&self.entries).map(Entries::from)
+        } else {
+            postcard::from_bytes(&self.entries)
+        };
+        entries.map_err(|cause| Error::fault_from(Code::F10, cause))
     }
 
     /// Replaces the file, atomically and durably.

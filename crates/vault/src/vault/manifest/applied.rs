@@ -4,6 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
+use crate::vault::exclusions::MassChange;
+
 /// One state of the list of exclusions. The default is that of a list which was never written to.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -32,6 +34,13 @@ pub struct AppliedExclusions {
     pub(crate) places_marked: u32,
     /// The same of the sensitive sites.
     pub(crate) sites_marked: u32,
+    /// The mass changes that the list has.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub mass_changes: Vec<MassChange>,
+    /// The months that format 8 or an earlier one began. Their pseudonyms of accounts give no lasting name, and their
+    /// objectors in files got none.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub months_of_format_8: BTreeSet<String>,
 }
 
 impl AppliedExclusions {

@@ -15,6 +15,7 @@ pub fn state_of(manifest: &Manifest, record: &PeriodRecord) -> String {
         named_state: None,
         pseudonyms: Vec::new(),
         excluded: None,
+        objections_as_of: None,
         batches: Vec::new(),
         ..record.clone()
     };
