@@ -37,6 +37,7 @@ mod door {
     mod one_phone;
     mod own_zones;
     mod people;
+    mod permissions;
     mod places;
     mod plan;
     mod public_data;

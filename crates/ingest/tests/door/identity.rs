@@ -48,10 +48,19 @@ fn keys_live_apart_and_are_readable_by_their_owner_alone() {
     // The list of exclusions and the vault's lock file are in the same folder.
     let [people, rows, stays] =
         ["people", "rows", "stays"].map(|it| folder.join(format!("{it}-2026-10.key")));
-    assert_eq!([&people, &rows, &stays].map(|it| mode(it)), [0o600; 3]);
+    let objectors = folder.join("objectors.key");
+    assert_eq!([&objectors, &people, &rows, &stays].map(|it| mode(it)), [0o600; 4]);
     assert_eq!(
         files_below(&folder),
-        [folder.join("exclusions"), people, key.clone(), rows, stays, folder.join("vault.lock")]
+        [
+            folder.join("exclusions"),
+            objectors,
+            people,
+            key.clone(),
+            rows,
+            stays,
+            folder.join("vault.lock")
+        ]
     );
     assert_eq!(mode(&folder.join("vault.lock")), 0o600);
     assert_eq!(mode(&folder.join("exclusions")), 0o600);

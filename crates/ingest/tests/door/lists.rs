@@ -8,11 +8,12 @@ use std::path::PathBuf;
 use error::Result;
 use ingest::retention::{Mode, purge};
 use ingest::rights::{self, Request};
-use ingest::{IngestOptions, Terms, ingest_on_terms, reread};
+use ingest::{IngestOptions, Terms, exclusions, ingest_on_terms, reread};
 use jiff::{SignedDuration, Timestamp};
 use publication::Period;
 use vault::Vault;
 use vault::clock::Clock;
+use vault::exclusions::Decision;
 use vault::keys::Today;
 
 use super::fixture::{CELLS, CUSTOMERS, EVENTS, WEB, World, cell, event, postcode, web};
@@ -208,6 +209,18 @@ impl Feed {
         loaded
     }
 
+    /// An officer confirms the changes that count more people, and rejects the others.
+    fn decide_for_more_people(&self) {
+        let instance = &self.world.instance;
+        for change in Vault::open(instance).unwrap().mass_changes() {
+            let decision =
+                if change.kind.counts_fewer() { Decision::Reject } else { Decision::Confirm };
+            if decision == Decision::Confirm || change.retracted == change.people {
+                exclusions::decide(instance, &change.id, decision, || Ok(())).unwrap();
+            }
+        }
+    }
+
     fn delete_raw_files(&self) {
         fs::remove_dir_all(&self.world.raw).unwrap();
     }
@@ -250,9 +263,11 @@ impl Feed {
 #[test]
 fn spoilt_lists_in_any_order_and_then_the_right_ones_give_the_sound_feed() {
     let sound = Feed::sound(DAYS).counted();
-    // Six SIMs are second ones, and one person objects. Two consent on two days only, and one comes late.
+    // Six SIMs are second ones, and one person objects. One consents late, one comes late, and one withdraws.
     let visits = sound.iter().map(|rows| rows.iter().filter(|row| row.contains(" on ")).count());
-    assert_eq!((sound.len(), visits.filter(|visits| *visits == 2).count()), (SIMS - 7, 3));
+    let mut fewer: Vec<usize> = visits.filter(|visits| *visits < 4).collect();
+    fewer.sort_unstable();
+    assert_eq!((sound.len(), fewer), (SIMS - 7, vec![0, 2, 2]));
     for seed in 0..testkit::cases(3, 40) {
         let (mut random, mut feed) =
             (fastrand::Rng::with_seed(u64::try_from(seed).unwrap()), Feed::new());
@@ -279,7 +294,10 @@ fn spoilt_lists_in_any_order_and_then_the_right_ones_give_the_sound_feed() {
         let case = (seed, &deliveries, &days);
         for &day in &days {
             feed.deliver(day, None);
-            feed.load(day, Some("the right list"))
+            let first_try = feed.load(day, Some("the right list"));
+            feed.decide_for_more_people();
+            first_try
+                .or_else(|_| feed.load(day, Some("the right list")))
                 .unwrap_or_else(|cause| panic!("{case:?}: {cause}"));
         }
         feed.assert_counts(&sound, &case);
@@ -290,9 +308,7 @@ fn spoilt_lists_in_any_order_and_then_the_right_ones_give_the_sound_feed() {
 #[test]
 fn a_mass_change_waits_but_no_objection_does_and_the_next_list_serves_its_day() {
     let sound = Feed::sound(DAYS).counted();
-    for fault in
-        [NO_AGE, CHILD, Fault::Column("postcode", ""), Fault::Column("consent_vas", "false")]
-    {
+    for fault in [NO_AGE, CHILD, Fault::Column("postcode", "")] {
         let mut feed = Feed::sound(1..TURN);
         feed.deliver(TURN, Some((fault, MANY)));
         assert_eq!(feed.load(TURN, None).unwrap_err().code(), "I27", "{fault:?}");
@@ -302,11 +318,7 @@ fn a_mass_change_waits_but_no_objection_does_and_the_next_list_serves_its_day() 
         feed.deliver(4, None);
         feed.load(4, None).unwrap();
         feed.load(TURN, None).unwrap();
-        // Wrong consents set the list aside, so one that was first given in it begins a day later.
-        let late = usize::from(matches!(fault, Fault::Column("consent_vas", _)));
-        let mut others = feed.counted();
-        others.retain(|rows| !sound.contains(rows));
-        assert_eq!((feed.counted().len(), others.len()), (sound.len(), late), "{fault:?}");
+        feed.assert_counts(&sound, &fault);
     }
 }
 

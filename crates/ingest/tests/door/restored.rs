@@ -112,10 +112,10 @@ fn every_way_of_objecting_outlives_the_vault() {
     world.ingest().unwrap();
     assert_eq!((counted(&world), world.visits().len()), (only_the_last, 2));
 
-    // Only a request holds in later months.
+    // A later month's file ends the objections of its column. No list has ended the fourth one's.
     fs::remove_dir_all(world.raw.join("web")).unwrap();
     world.ingest_as("2026-11", None).unwrap();
-    assert_eq!(counted(&world), [false, false, true, true, true]);
+    assert_eq!(counted(&world), [false, false, true, false, true]);
 }
 
 #[test]

@@ -244,7 +244,7 @@ fn an_outage_is_made_up_for_and_a_new_objection_reaches_the_month_before() {
     site.arrives("11-02", &["11-01"], 1);
     site.night("11-02", 0, &["load done", "load done"]);
     site.arrives("11-03", &["11-02"], 3);
-    site.night("11-03", 0, &["load done", "opt-out done", "purge done"]);
+    site.night("11-03", 0, &["load done", "purge done"]);
     let october = Vault::open(&site.instance()).unwrap().snapshot("2026-10".parse().unwrap());
     assert_eq!(october.unwrap().excluded.len(), 2, "the first objector was never loaded");
     site.night("11-03", 0, &[]);

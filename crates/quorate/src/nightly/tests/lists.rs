@@ -88,29 +88,63 @@ fn a_release_waits_for_a_day_that_a_corrected_list_cannot_reach() {
     site.night("11-05", 0, &["correction done", "release done"]);
 }
 
+/// Delivers a day on which all customers have these flags for objection, consent and role.
+fn sends_flags(site: &Site, on: &str, day: &str, flags: &str) {
+    site.arrives(on, &[day], 0);
+    site.rewrites(on, "customers.csv", "false,true,phone", flags);
+}
+
 #[test]
-fn a_reset_column_of_objections_or_consents_waits_and_deletes_nobody() {
-    for (reset, next_day) in [
-        ("true,false,phone", "10-30"),
-        ("false,true,phone", "10-30"),
-        ("true,false,phone", "11-01"),
-        ("false,true,phone", "11-01"),
-    ] {
+fn a_column_of_consents_that_was_reset_waits_until_the_right_one_comes() {
+    for next_day in ["10-30", "11-01"] {
+        let (_root, site) = new(NO_DAY_IS_MISSED);
+        sends_flags(&site, "10-30", "10-29", "false,false,phone");
+        site.night("10-30", 0, &["load done"]);
+        sends_flags(&site, "11-02", next_day, "false,true,phone");
+        let status = run(&site.instance(), &at("11-02"), Mode::Act).unwrap().status.unwrap();
+        assert_eq!(status.refused[0].code, "I27", "{next_day}");
+        assert!(status.waiting.iter().any(|matter| matter.who == Who::Officer), "{status:?}");
+        sends_flags(&site, "11-02", next_day, "false,false,phone");
+        assert!(site.night("11-02", 0, &["load done"]).waiting.is_empty());
+        assert_eq!(site.rows(format!("2026-{next_day}").parse().unwrap()), 120);
+    }
+}
+
+#[test]
+fn a_column_of_objections_that_was_reset_deletes_nobody_and_costs_no_budget() {
+    let (_root, site) = new(&format!("release_from = \"2026-10\"\n{NO_DAY_IS_MISSED}"));
+    site.arrives("11-01", &["10-31"], 0);
+    site.night("11-01", 0, &["load done"]);
+    site.arrives("11-04", &[], 0);
+    site.rewrites("11-04", "customers.csv", "false,true,phone", "true,true,phone");
+    let report = run(&site.instance(), &at("11-04"), Mode::Act).unwrap();
+    assert!(format!("{:?}", report.steps).contains("120 of 120 people newly object"), "{report:?}");
+    let stored = site.rows("2026-10-31".parse().unwrap());
+    assert_eq!((site.october().excluded.len(), stored, site.charges()), (120, 120, 0));
+    let warns_of_deadline = |on: &str| {
+        let status = run(&site.instance(), &at(on), Mode::Act).unwrap().status.unwrap();
+        status
+            .waiting
+            .iter()
+            .any(|matter| matter.who == Who::Engineer && matter.what.contains("is 2026-12-04"))
+    };
+    assert_eq!(["11-27", "11-28"].map(warns_of_deadline), [false, true]);
+}
+
+#[test]
+fn objections_hold_from_a_delivery_that_is_refused_by_its_names_or_never_completed() {
+    for (added, removed) in [("unknown.csv", "cells.csv"), (".unfinished", "_SUCCESS")] {
         let (root, site) = new(NO_DAY_IS_MISSED);
-        let sends = |on: &str, day: &str, flags: &str| {
-            site.arrives(on, &[day], 0);
-            let path = root.path().join(format!("incoming/{on}/customers.csv"));
-            fs::write(&path, fs::read_to_string(&path).unwrap().replace("false,true,phone", flags))
-                .unwrap();
-            site::touch(&path, at(on).0);
-            run(&site.instance(), &at(on), Mode::Act).unwrap().status.unwrap().refused
-        };
-        assert!(sends("10-30", "10-29", "false,false,phone").is_empty());
-        assert_eq!(sends("11-02", next_day, reset)[0].code, "I27", "{reset} on {next_day}");
-        assert!(sends("11-02", next_day, "false,false,phone").is_empty());
+        site.arrives("10-30", &["10-29"], 0);
+        site.night("10-30", 0, &["load done"]);
+        site.arrives("10-31", &["10-30"], 3);
+        site.removes("10-31", &[removed]);
+        fs::write(root.path().join("incoming/10-31").join(added), "a\n1\n").unwrap();
+        run(&site.instance(), &at("11-01"), Mode::Act).unwrap();
         assert_eq!(
-            ["10-29", next_day].map(|day| site.rows(format!("2026-{day}").parse().unwrap())),
-            [120; 2]
+            (site.october().excluded.len(), site.october().presence.len()),
+            (3, 1),
+            "{added}"
         );
     }
 }
