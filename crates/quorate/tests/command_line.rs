@@ -27,6 +27,8 @@ mod nightly;
 mod object_store;
 #[path = "command_line/officers.rs"]
 mod officers;
+#[path = "command_line/permissions.rs"]
+mod permissions;
 #[path = "command_line/place.rs"]
 mod place;
 #[path = "command_line/population.rs"]

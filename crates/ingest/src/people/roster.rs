@@ -228,6 +228,15 @@ impl<'batch> People<'batch> {
         self.excluded != self.excluded_before
     }
 
+    /// Whether anybody may be counted again whom a pending objection, or a withdrawal, had left out before this batch.
+    #[must_use]
+    pub fn has_returns(&self) -> bool {
+        let (before, now) = (&self.excluded_before, &self.excluded);
+        let mut left_out = before.pending.iter().chain(before.without_consented_rows());
+        let still: RoaringBitmap = now.without_consented_rows().collect();
+        left_out.any(|person| !now.contains(person) && !still.contains(person))
+    }
+
     /// How many persons were counted before this batch, and are excluded now without having objected.
     #[must_use]
     pub fn newly_left_out(&self) -> u64 {

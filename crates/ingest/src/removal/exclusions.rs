@@ -205,6 +205,7 @@ impl Joining<'_> {
         if !has_new_objections && !people.has_changed() {
             return Ok(());
         }
+        manifest.exclusions.returns += u32::from(people.has_returns());
         people.seal(record)?;
         record.batches.push(self.name.clone());
         if record.excluded != excluded_before {

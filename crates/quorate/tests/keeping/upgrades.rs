@@ -159,9 +159,15 @@ fn an_upgrade_that_is_killed_at_any_write_ends_as_one_that_was_not() {
 fn every_table_of_an_earlier_version_is_encrypted_whole_and_no_plain_one_is_left() {
     for archive in OLDER.map(|it| it.0).into_iter().chain(ARCHIVES) {
         let world = World::older(archive);
-        let before = tables(&world);
+        // The table of objectors becomes the copy of a larger record.
+        let of_months = || {
+            let mut all = tables(&world);
+            all.retain(|name, _| !name.starts_with("objectors-"));
+            all
+        };
+        let before = of_months();
         world.data(&["upgrade"]);
-        assert!(before.len() >= 5 && tables(&world) == before, "{archive}");
+        assert!(before.len() >= 5 && of_months() == before, "{archive}");
         for file in below(&world.path("data/vault")).iter().filter(|it| it.is_file()) {
             assert!(!fs::read(file).unwrap().starts_with(b"PAR1"), "{}", file.display());
         }

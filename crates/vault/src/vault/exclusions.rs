@@ -150,7 +150,8 @@ impl ExclusionList {
             let people = &self.entries.people;
             applied.mass_changes =
                 people.pending.iter().map(|pending| pending.change.clone()).collect();
-            let is_used = *people != PeopleRecord::default();
+            // The vault's tables of pseudonyms give the rest back.
+            let is_used = people.has_lasting_names() || !people.pending.is_empty();
             manifest.objectors =
                 is_used.then(|| copy::write(instance, &batch, people, number)).transpose()?;
         }

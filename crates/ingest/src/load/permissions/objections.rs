@@ -218,6 +218,7 @@ impl<'months> Objections<'months> {
         if row.objects == Some(false)
             && row.contract.overlaps(days_of_month(self.month))
             && self.is_unstated(objector)
+            && !self.new.restrictions.objectors.contains_key(&number)
             && !is_of_request
         {
             self.endings.push(Ending { number, account });

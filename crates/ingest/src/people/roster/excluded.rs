@@ -146,6 +146,13 @@ impl Excluded {
             | (u8::from(self.withdrawal(person).is_pending) * WITHDRAWAL_PENDING)
     }
 
+    /// The persons of whom counts skip all rows that need consent.
+    pub fn without_consented_rows(&self) -> impl Iterator<Item = u32> {
+        let all = self.withdrawals.iter();
+        all.filter(|(_, days)| days.is_pending || days.days_to_delete != 0)
+            .map(|(person, _)| *person)
+    }
+
     /// The days whose rows a purge deletes where they need consent, by person.
     #[must_use]
     pub fn days_to_delete(&self) -> BTreeMap<u32, DaySet> {

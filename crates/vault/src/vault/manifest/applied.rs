@@ -37,6 +37,9 @@ pub struct AppliedExclusions {
     /// The mass changes that the list has.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub mass_changes: Vec<MassChange>,
+    /// How often people came back into counts without a load. Rows that were derived before lack them.
+    #[serde(default)]
+    pub returns: u32,
     /// The months that format 8 or an earlier one began. Their pseudonyms of accounts give no lasting name, and their
     /// objectors in files got none.
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]

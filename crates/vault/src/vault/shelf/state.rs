@@ -8,7 +8,7 @@ pub fn folder_of(period: &dyn std::fmt::Display) -> String {
 }
 
 /// A digest of all that a month's derived rows follow from. An objection leaves it as it is, since a count drops whoever
-/// is excluded after reading. The removal of their rows changes it.
+/// is excluded after reading. The removal of their rows changes it, and so does their return.
 pub fn state_of(manifest: &Manifest, record: &PeriodRecord) -> String {
     let record = PeriodRecord {
         snapshot: String::new(),
@@ -19,7 +19,9 @@ pub fn state_of(manifest: &Manifest, record: &PeriodRecord) -> String {
         batches: Vec::new(),
         ..record.clone()
     };
-    digest(format!("{record:?} {:?} {:?}", manifest.geography, manifest.sensitive).as_bytes())
+    let (geography, sensitive, returns) =
+        (&manifest.geography, &manifest.sensitive, manifest.exclusions.returns);
+    digest(format!("{record:?} {geography:?} {sensitive:?} {returns}").as_bytes())
 }
 
 /// How the paths of the tables that a sweep keeps begin, relative to the vault.
