@@ -7,6 +7,8 @@ mod canaries;
 mod definition;
 mod differences_of_places;
 mod differencing;
+mod estimates;
+mod events;
 mod every_product;
 mod everybody_else;
 mod floating_point;
@@ -24,6 +26,7 @@ mod pooled;
 mod query_search;
 mod reconstruction;
 mod releases_over_time;
+mod rounds_of_zones;
 mod sticky_noise;
 mod stopwatch;
 mod trajectories;
@@ -63,6 +66,9 @@ pub const OF_ENGINE: &[Attack] = &[
     differences_of_places::ATTACK,
     padded_pools::ATTACK,
     headcounts::ATTACK,
+    events::ATTACK,
+    rounds_of_zones::ATTACK,
+    estimates::ATTACK,
     pooled::ATTACK,
     stopwatch::ATTACK,
     objection::ATTACK,

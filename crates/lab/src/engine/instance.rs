@@ -11,6 +11,7 @@ use tempfile::TempDir;
 
 use super::sheet::Sheet;
 use crate::error::LabError;
+use crate::number;
 use crate::world::planted::{PERIOD, Town};
 
 /// The exit codes of a refusal by the policy, and by the budget.
@@ -99,6 +100,14 @@ impl Instance {
     /// Asks a question that counts `people`.
     pub fn ask(&self, sql: &str, town: &Town) -> Result<Sheet, LabError> {
         Sheet::of_answer(&self.run(&["query", sql], "")?, town)
+    }
+
+    /// The ρ that the ledger has charged each person for a month.
+    pub fn spent(&self, period: &str) -> Result<f64, LabError> {
+        let budgets = self.run(&["ledger", "budget"], "")?;
+        let of_month = budgets.as_array().into_iter().flatten().find(|it| it["period"] == period);
+        let rho = of_month.and_then(|budget| budget["spent"]["rho"].as_str()).unwrap_or("0");
+        Ok(number::rho(rho.parse()?))
     }
 
     /// Runs a command with this standard input, and returns its result.

@@ -81,13 +81,13 @@ fn criteria(facts: Facts<'_>) -> Section {
             (
                 "Can one person be singled out?",
                 &singling_out,
-                "differences-of-places own-areas differencing hidden-cells padded-pools headcounts query-search",
+                "differences-of-places own-areas differencing hidden-cells padded-pools headcounts estimates query-search",
             ),
             (
                 "Can records about one person be linked?",
                 "Releases contain no identifier or pseudonym. These attacks try to join counts into paths, or to match \
                  what is known of a person with counts of places and sites.",
-                "canaries pooled trajectories membership-of-places membership-of-sites trips across-products footprint",
+                "canaries pooled trajectories membership-of-places membership-of-sites trips events rounds-of-zones across-products footprint",
             ),
             (
                 "Can something about one person be inferred?",
@@ -129,7 +129,7 @@ fn intruders(facts: Facts<'_>) -> Section {
             (
                 "Partners who collude",
                 "Put together everything that each of them received. The budget is shared, so the bound stays the same.",
-                "pooled across-products every-product over-months",
+                "pooled across-products rounds-of-zones every-product over-months",
             ),
             (
                 "Somebody who knows everybody else",

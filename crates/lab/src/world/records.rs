@@ -199,6 +199,12 @@ pub(crate) fn sites() -> Vec<&'static str> {
 }
 
 /// Latitude and longitude, with a comma between them.
-pub(crate) fn degrees([east, north]: Point) -> String {
-    format!("{:.5},{:.5}", 53.0 + north / 111.2, -1.0 + east / 66.9)
+pub(crate) fn degrees(point: Point) -> String {
+    let [latitude, longitude] = position(point);
+    format!("{latitude:.5},{longitude:.5}")
+}
+
+/// Latitude and longitude.
+pub(crate) fn position([east, north]: Point) -> [f64; 2] {
+    [53.0 + north / 111.2, -1.0 + east / 66.9]
 }
