@@ -141,7 +141,7 @@ impl Accounts {
 #[cfg(test)]
 mod tests {
     use crate::store::tests::World;
-    use crate::{NewUser, Role};
+    use crate::{NewToken, NewUser, Role, Scope};
 
     const PASSWORD: &str = "correct horse battery";
 
@@ -159,6 +159,9 @@ mod tests {
         assert_eq!(code(add(own, "dan", Role::Officer)), Some("A08"));
         assert_eq!(code(own.set_password("ada", "another password")), Some("A08"));
         assert_eq!(code(own.disable("ada", now)), Some("A08"));
+        let expires = now + jiff::SignedDuration::from_hours(1);
+        let token = NewToken { user: "ada", label: "a", scopes: &[Scope::Released], expires };
+        assert_eq!(code(own.issue(&token, now).map(drop)), Some("A08"));
         own.set_password("eve", PASSWORD).unwrap();
         for (name, password) in [("ada", "wrong password"), ("eve", PASSWORD), ("nobody", PASSWORD)]
         {
@@ -167,6 +170,7 @@ mod tests {
         let ada = own.officer("ada", PASSWORD).unwrap();
         let again = world.open_again().unwrap().with_consent(ada.clone());
         add(&again, "dan", Role::Officer).unwrap();
+        again.issue(&token, now).unwrap();
         let dan = own.officer("dan", PASSWORD).unwrap();
         assert!(ada.id() != dan.id() && !dan.id().contains("dan"));
         // The key follows from name and password, and a session has none.

@@ -102,12 +102,14 @@ impl Accounts {
     ///
     /// # Errors
     /// `A01` when there is no such user, or it is disabled; `A05` when the token has no scope, would live too long or
-    /// not at all, or its label is invalid; `A08` when the role does not allow a scope; a fault when the store cannot
-    /// be written or the system's random generator fails.
+    /// not at all, or its label is invalid; `A08` when the role does not allow a scope, and for an officer's token without an
+    /// officer's consent; a fault when the store cannot be written or the system's random generator fails.
     pub fn issue(&self, new: &NewToken<'_>, now: Timestamp) -> Result<IssuedToken> {
         let scopes = scopes(new)?;
         check_label(new.label)?;
         check_expiry(new.expires, now)?;
+        // A token logs in as its user, as a new password would.
+        self.check_consent(self.user(new.user)?.role)?;
         let secret = Zeroizing::new(entropy::fresh::<32>()?);
         let digits = Zeroizing::new(entropy::hex(secret.as_slice()));
         let text = Zeroizing::new(format!("{PREFIX}{}", *digits));

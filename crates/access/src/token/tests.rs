@@ -80,7 +80,8 @@ fn who_is_disabled_has_no_token() {
 
 #[test]
 fn a_token_allows_no_more_than_its_users_role() {
-    let world = World::with_users();
+    let mut world = World::with_users();
+    world.accounts.has_consent = true;
     let check = |user: &str, scopes: &[Scope], wanted: Result<&str, &str>| {
         let made = world.accounts.issue(&new(user, scopes), now());
         let made = made.map(|it| words(&it.token.scopes)).map_err(|it| it.code.as_str());

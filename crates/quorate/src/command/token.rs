@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 use vault::clock::{Clock, SystemClock};
 use vault::instance::Instance;
 
-use crate::command::user::accounts;
+use crate::command::user::{accounts, officer};
 use crate::output::Output;
 
 /// What to do with tokens.
@@ -36,6 +36,9 @@ pub enum Token {
         /// Number of days for which it is valid; 366 at most.
         #[arg(long, default_value_t = 90)]
         days: i32,
+        /// The officer who confirms a token for an officer; the password is prompted for, or read from the first line of standard input.
+        #[arg(long, value_name = "OFFICER")]
+        by: Option<String>,
     },
     /// Revoke a token, so that nobody can log in with it.
     Revoke {
@@ -54,7 +57,14 @@ impl Token {
                 let value: Vec<Value> = tokens.iter().map(described).collect();
                 output.result(&value, || listed(&tokens))
             }
-            Self::Add { user, label, questions, objections, days } => {
+            Self::Add { user, label, questions, objections, days, by } => {
+                let accounts = match by {
+                    Some(name) => {
+                        let confirming = officer(&accounts, &name)?;
+                        accounts.with_consent(confirming)
+                    }
+                    None => accounts,
+                };
                 let scopes: &[Scope] = if objections {
                     &[Scope::Objections]
                 } else if questions {

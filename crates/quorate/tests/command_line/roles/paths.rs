@@ -145,6 +145,7 @@ const ELSEWHERE: &[&str] = &[
     "query",
     // It acts as `query` does, and passes the gate of `/v1/estimate`.
     "estimate",
+    "token add",
     "agreement approve",
     "policy approve",
     "release approve",
