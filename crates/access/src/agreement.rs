@@ -6,6 +6,8 @@
 //! refused; it never depends on data.
 
 mod clients;
+mod comparison;
+mod data_kind;
 mod draft;
 mod file;
 mod folder;
@@ -20,6 +22,7 @@ use crate::error::{AccessError, Result};
 use crate::name::{Name, excerpt};
 
 pub use clients::{ClientFiles, Clients};
+pub use data_kind::DataKind;
 pub use draft::{DISCLOSURE, Draft};
 pub use folder::Agreements;
 pub use periods::Periods;
@@ -97,6 +100,19 @@ impl Agreement {
             self.check_question()?;
         }
         wanted.periods.iter().try_for_each(|it| self.check_period(it))
+    }
+
+    /// Refuses a question that reads a kind of data which this agreement does not name.
+    ///
+    /// # Errors
+    /// `A07` in that case.
+    pub fn check_data(&self, read: &[DataKind]) -> Result<()> {
+        let agreed = self.data_kinds();
+        let Some(kind) = read.iter().find(|kind| !agreed.contains(*kind)) else { return Ok(()) };
+        Err(self
+            .refusal(&format!("does not include questions about {kind}"))
+            .allowed(format!("questions about {}", DataKind::listed(&agreed)))
+            .remedy(format!("use other views, or ask the operator to add {kind} to `ask_about`")))
     }
 
     fn check_expiry(&self, today: Date) -> Result<()> {

@@ -20,3 +20,9 @@ pub(crate) fn hex(bytes: &[u8]) -> String {
     let digits = bytes.iter().flat_map(|byte| [byte >> 4, byte & 15]);
     digits.map(|digit| char::from(DIGITS[usize::from(digit)])).collect()
 }
+
+/// The bytes that [`hex`] spelt; what is no pair of digits is left out.
+pub(crate) fn from_hex(digits: &str) -> Vec<u8> {
+    let starts = (0..digits.len()).step_by(2);
+    starts.filter_map(|at| u8::from_str_radix(digits.get(at..at + 2)?, 16).ok()).collect()
+}

@@ -18,6 +18,7 @@
 //! | `A08` | policy | the role does not allow it |
 //! | `F01`, `F07` | fault | the file system or the system's random generator failed |
 
+mod account_state;
 mod agreement;
 mod client_use;
 mod entropy;
@@ -34,8 +35,8 @@ mod trail;
 mod users;
 
 pub use agreement::{
-    Accreditation, Agreement, Agreements, DISCLOSURE, Draft, Licence, Organisation, Periods, Share,
-    Terms, Use,
+    Accreditation, Agreement, Agreements, DISCLOSURE, DataKind, Draft, Licence, Organisation,
+    Periods, Share, Terms, Use,
 };
 pub use error::{AccessError, Kind, Result};
 pub use login::Scram;
@@ -49,6 +50,8 @@ pub use trail::{Event, Happened, Trail, system_user};
 pub use users::{NewUser, User};
 #[doc(hidden)]
 pub use {
+    account_state::AccountState,
     agreement::{ClientFiles, Clients},
     client_use::{ClientUse, DailyUse, UseKind},
+    trail::{RightsEvent, TrailLine},
 };

@@ -19,6 +19,7 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use error::Code;
 use jiff::Timestamp;
+use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 use crate::error::{AccessError, Result};
@@ -93,6 +94,58 @@ pub struct Event {
     pub more: Option<u64>,
 }
 
+/// What happened to rights, beyond what [`Happened`] names.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum RightsEvent {
+    /// Everything, or a partner, was frozen.
+    Frozen,
+    /// Two officers lifted a freeze.
+    Thawed,
+    /// An officer's appointment ended.
+    OfficerRemoved,
+    /// A correction replaced a release.
+    Superseded,
+    /// The data folder was restored.
+    Restored,
+}
+
+impl RightsEvent {
+    const fn word(self) -> &'static str {
+        match self {
+            Self::Frozen => "frozen",
+            Self::Thawed => "thawed",
+            Self::OfficerRemoved => "officer_removed",
+            Self::Superseded => "superseded",
+            Self::Restored => "restored",
+        }
+    }
+}
+
+/// Any line of the trail: the fields of an [`Event`], with what happened as a word.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct TrailLine {
+    /// When.
+    pub at: Timestamp,
+    /// The word of a [`Happened`] or a [`RightsEvent`].
+    pub happened: String,
+    /// The user that it is about.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub user: Option<String>,
+    /// Where the client was.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub from: Option<IpAddr>,
+    /// What it was done to.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub what: Option<String>,
+    /// The number of the system's user whose program wrote this.
+    pub by: u32,
+    /// How often more in the same minute.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub more: Option<u64>,
+}
+
 /// Writes and reads the trail of one instance; shared among threads and processes.
 #[derive(Debug)]
 pub struct Trail {
@@ -134,11 +187,42 @@ impl Trail {
         self.write(&[self.event(happened, user, from, what)])
     }
 
-    /// Every event since `since`, the oldest first.
+    /// Notes a change of rights in the same way.
+    ///
+    /// # Errors
+    /// As [`Self::note`].
+    #[doc(hidden)]
+    pub fn note_right(&self, event: RightsEvent, user: Option<&str>, what: &str) -> Result<()> {
+        self.look()?;
+        self.write(&[TrailLine {
+            at: (self.now)(),
+            happened: event.word().to_owned(),
+            user: user.map(str::to_owned),
+            from: None,
+            what: Some(what.to_owned()),
+            by: self.by,
+            more: None,
+        }])
+    }
+
+    /// Every event since `since` that [`Happened`] names, the oldest first.
     ///
     /// # Errors
     /// A fault when a file cannot be read.
     pub fn read(&self, since: Timestamp) -> Result<Vec<Event>> {
+        Ok(self.parsed::<Event>()?.into_iter().filter(|event| event.at >= since).collect())
+    }
+
+    /// Every line since `since`, the oldest first.
+    ///
+    /// # Errors
+    /// As [`Self::read`].
+    #[doc(hidden)]
+    pub fn lines(&self, since: Timestamp) -> Result<Vec<TrailLine>> {
+        Ok(self.parsed::<TrailLine>()?.into_iter().filter(|line| line.at >= since).collect())
+    }
+
+    fn parsed<T: DeserializeOwned>(&self) -> Result<Vec<T>> {
         let mut files = match fs::read_dir(&self.folder) {
             Err(cause) if cause.kind() == io::ErrorKind::NotFound => Vec::new(),
             listed => listed
@@ -147,14 +231,13 @@ impl Trail {
         };
         files.retain(|it| it.extension().is_some_and(|it| it == "jsonl"));
         files.sort();
-        let mut events: Vec<Event> = Vec::new();
+        let mut events: Vec<T> = Vec::new();
         for file in files {
             let text = fs::read_to_string(&file)
                 .map_err(|cause| AccessError::disk("read the trail", &file, &cause))?;
             // A line that a power failure cut short is not an event.
             events.extend(text.lines().filter_map(|it| serde_json::from_str(it).ok()));
         }
-        events.retain(|it| it.at >= since);
         Ok(events)
     }
 
@@ -169,7 +252,7 @@ impl Trail {
     }
 
     /// Adds lines at once, so that those of several processes never mix.
-    fn write(&self, events: &[Event]) -> Result<()> {
+    fn write(&self, events: &[impl Serialize]) -> Result<()> {
         let mut lines = String::new();
         for event in events {
             let line = serde_json::to_string(event);

@@ -166,11 +166,16 @@ impl Accounts {
     /// As [`Self::open`].
     #[doc(hidden)]
     pub fn users_in(dir: &Path, keys_dir: &Path) -> Result<Vec<User>> {
-        if dir.join(crate::store::FILE).exists() {
-            Self::open(dir, keys_dir)?.users()
-        } else {
-            Ok(Vec::new())
-        }
+        Self::open_existing(dir, keys_dir)?.map_or(Ok(Vec::new()), |accounts| accounts.users())
+    }
+
+    /// The store of the instance at `dir`, unless it has none.
+    ///
+    /// # Errors
+    /// As [`Self::open`].
+    #[doc(hidden)]
+    pub fn open_existing(dir: &Path, keys_dir: &Path) -> Result<Option<Self>> {
+        dir.join(crate::store::FILE).exists().then(|| Self::open(dir, keys_dir)).transpose()
     }
 
     /// What to keep of a password: the work is done before the store is locked.

@@ -13,7 +13,7 @@ use std::os::unix::fs::MetadataExt;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use engine::run::hold_ledger;
+use engine::run::{hold_ledger, record_rights};
 use error::{Code, Error, Result, io_error};
 use jiff::Timestamp;
 use publication::Period;
@@ -21,6 +21,7 @@ use rusqlite::{Connection, MAIN_DB, OpenFlags};
 use serde::Serialize;
 use vault::Vault;
 use vault::clock::Clock;
+use vault::instance::format::CURRENT;
 use vault::instance::{Instance, private_folder};
 use vault::keys::life;
 use vault::lock::Reading;
@@ -65,6 +66,12 @@ pub fn make(instance: &Instance, to: &Path, clock: &dyn Clock, waiting: &dyn Fn(
         return Err(Error::input(Code::B01, "the destination exists already")
             .at(to.display())
             .remedy("give each backup a new name, such as its date"));
+    }
+    // An earlier program may go on working in a folder of its format, and would leave the record behind.
+    if instance.config.format == CURRENT {
+        // The record begins once the ledger has an anchor.
+        drop(hold_ledger(instance, waiting)?);
+        record_rights(instance)?;
     }
     let partial = to.with_added_extension("partial");
     private_folder(&partial)?;

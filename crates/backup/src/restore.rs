@@ -1,14 +1,15 @@
-//! Makes a data folder from a backup, and never returns budget that was spent after it.
+//! Makes a data folder from a backup, and never returns budget that was spent or access that was revoked after it.
 //!
 //! (1) Refuse what the index, the keys, the anchor or the clock rule out. (2) Unpack into a hidden folder. (3) Destroy
 //! again the keys that the backup knows as destroyed, and check every file of the vault. (4) Let the ledger count what was
-//! charged since (`ledger/src/restore.rs`). (5) Move everything into place, `quorate.toml` last.
+//! charged since (`ledger/src/restore.rs`), and repeat what was revoked (`engine/src/governance/rights.rs`).
+//! (5) Move everything into place, `quorate.toml` last.
 //! A killed restore leaves no data folder, and the next one starts again.
 
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use engine::run::{go_on, lost};
+use engine::run::{go_on, lost, restore_rights};
 use error::{Code, Error, Result};
 use jiff::Timestamp;
 use ledger::Restoration;
@@ -100,7 +101,7 @@ pub fn check(request: Request<'_>) -> Result<Checked> {
 ///
 /// Guarantee: with [`Spent::ByAnchor`], no month has more budget left than when the anchor was written; with
 /// [`Spent::All`], no month up to the present has any. Nobody is counted until the exclusions since the backup hold,
-/// which the next load or `quorate exclusions apply` sees to.
+/// which the next load or `quorate exclusions apply` sees to. Access is no wider than the key folder last knew it, or else frozen.
 ///
 /// # Errors
 /// As [`check`]; `B01` when `into` is not empty; `B04` when the anchor or the clock is older than the backup; `B07` when
@@ -128,7 +129,9 @@ pub fn restore(
             if spent == Spent::All { KeyFolder::Doubtful } else { KeyFolder::Newest },
         )?;
         let restoration = match go_on(&instance, reason, spent == Spent::All, clock) {
-            Err(cause) if cause.code() == Code::L18 => None,
+            Err(cause) if cause.code() == Code::L18 => {
+                restore_rights(&instance, reason, clock).map(|()| None)?
+            }
             Err(cause) if cause.code() == Code::L19 => {
                 return Err(unknown_charges("the anchor is not newer than the backup", &keys));
             }
@@ -234,7 +237,7 @@ fn unknown_charges(cause: &str, keys: &Path) -> Error {
     Error::check(Code::B04, format!("{cause}: the charges after the backup are unknown"))
         .at(keys.join("anchor").display())
         .remedy(
-            "copy the file `anchor` from the key folder of the stopped instance; if it is lost, use --count-all, and \
+            "copy `anchor`, `exclusions` and `rights.json` from the key folder of the stopped instance; if the anchor is lost, use --count-all, and \
              the budget of every month up to now counts as spent",
         )
 }

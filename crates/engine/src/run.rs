@@ -66,11 +66,18 @@ pub use crate::governance::freeze::{Frozen, check_open, freeze, record_freezes};
 pub use crate::governance::held::{Compared, Review};
 pub use crate::governance::inbox::Inbox;
 pub use crate::governance::life::{Life, Stage, Taken, all_lives, lives, own_lives};
+#[doc(hidden)]
+pub use crate::governance::loss::restore_rights;
 pub use crate::governance::loss::{give_up, go_on, lost};
 pub use crate::governance::officers::{Nominee, Roster, Seat};
 pub use crate::governance::own_releases::{OWN_PRODUCT, own_releases, releases_of_partners};
+#[doc(hidden)]
+pub use crate::governance::recipients::{Addressee, all_notices};
 pub use crate::governance::recipients::{Notice, notices};
 pub use crate::governance::register::{RegisterReader, keep_witnessed, write_proofs};
+pub use crate::governance::rights::hold_ledger;
+#[doc(hidden)]
+pub use crate::governance::rights::{RestoredRights, record_rights, restored_rights};
 pub use crate::governance::rules::PolicyDifference;
 pub use access::Use;
 pub(crate) use allocation::absence_in;
@@ -97,7 +104,7 @@ pub use ready::Seen;
 #[doc(hidden)]
 pub use round::RoundRelease;
 pub use standing::Standing;
-pub use vault::books::{books, hold_ledger, ledger_error, read_ledger, verify_ledger};
+pub use vault::books::{books, ledger_error, read_ledger, verify_ledger};
 
 use std::sync::Arc;
 use std::time::Instant;

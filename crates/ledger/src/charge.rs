@@ -37,7 +37,10 @@ pub struct Ledger {
     history: History,
     /// True from the first step of a write until its last has succeeded.
     unsure: bool,
+    observer: Option<Observer>,
 }
+
+type Observer = Box<dyn Fn(&History) + Send + Sync>;
 
 /// What is to be charged.
 #[derive(Clone, Debug)]
@@ -173,7 +176,19 @@ impl Ledger {
         // A torn line goes, and what stays is durable before it is anchored.
         let whole = usize::try_from(verified.length).unwrap_or(usize::MAX);
         storage.rewrite(image.entries.get(..whole).unwrap_or_default())?;
-        Ok(Self { storage, signer, history: verified.into_history(), unsure: false })
+        Ok(Self {
+            storage,
+            signer,
+            history: verified.into_history(),
+            unsure: false,
+            observer: None,
+        })
+    }
+
+    /// Has `observer` called with all entries whenever a new one is durable and anchored.
+    #[doc(hidden)]
+    pub fn observe(&mut self, observer: impl Fn(&History) + Send + Sync + 'static) {
+        self.observer = Some(Box::new(observer));
     }
 
     /// What the ledger holds.
@@ -421,6 +436,9 @@ impl Ledger {
         self.history.push(entry, head, &json);
         self.move_head()?;
         self.unsure = false;
+        if let Some(observer) = &self.observer {
+            observer(&self.history);
+        }
         Ok(())
     }
 

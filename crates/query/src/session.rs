@@ -157,7 +157,7 @@ impl<'run> QuerySession<'run> {
             periods: &months.iter().map(String::as_str).collect::<Vec<_>>(),
             ..Use::default()
         };
-        self.run.allow(&self.partner, &wanted)?;
+        self.run.allow_plans(&self.partner, &wanted, decision.plans())?;
         for planned in
             decision.questions.iter_mut().filter(|planned| !planned.asked.question.nothing)
         {

@@ -28,6 +28,7 @@ mod questions {
     mod generated;
     mod incident;
     mod inference;
+    mod kinds;
     mod night_homes;
     mod oracle;
     mod ordinary;

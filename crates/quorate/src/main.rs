@@ -239,43 +239,67 @@ fn main() -> ExitCode {
     }
     #[cfg(feature = "cluster")]
     vault::workers::provide(command::cluster::dispatch);
-    let outcome = match arguments.command {
-        Command::Demo(demo) => demo.run(&output),
-        Command::Simulate(simulate) => simulate.run(&output),
-        Command::Init(init) => init.run(&output),
-        Command::Config(config) => config.run(&folder, &output),
-        Command::Run(run) => match run.run(&folder, &output) {
+    let is_helper = matches!(arguments.command, Command::Compute | Command::Keeper { .. });
+    // A freeze waits for nothing.
+    if !is_helper && !matches!(arguments.command, Command::Freeze(_)) {
+        record_rights(&folder);
+    }
+    let exit_code = run(arguments.command, &folder, &output);
+    if !is_helper {
+        record_rights(&folder);
+    }
+    exit_code
+}
+
+/// Lets the record of rights see what people edited before a command, and what the command changed.
+fn record_rights(folder: &Path) {
+    // The command itself says if it needs a data folder.
+    let Ok(instance) = vault::instance::Instance::open(folder) else { return };
+    if let Err(cause) = engine::run::record_rights(&instance) {
+        Output::note(&format!(
+            "warning: a restore could undo the latest changes of rights, because the key folder has not recorded them\n{cause}"
+        ));
+    }
+}
+
+fn run(command: Command, folder: &Path, output: &Output) -> ExitCode {
+    let outcome = match command {
+        Command::Demo(demo) => demo.run(output),
+        Command::Simulate(simulate) => simulate.run(output),
+        Command::Init(init) => init.run(output),
+        Command::Config(config) => config.run(folder, output),
+        Command::Run(run) => match run.run(folder, output) {
             Ok(outcome) => return outcome,
             Err(cause) => Err(cause),
         },
-        Command::Status => command::status::run(&folder, &output),
-        Command::Ingest(ingest) => match ingest.run(&folder, &output) {
+        Command::Status => command::status::run(folder, output),
+        Command::Ingest(ingest) => match ingest.run(folder, output) {
             Ok(outcome) => return outcome,
             Err(cause) => Err(cause),
         },
-        Command::Mapping(mapping) => mapping.run(&folder, &output),
-        Command::Vault(vault) => vault.run(&folder, &output),
-        Command::Days(days) => days.run(&folder, &output),
-        Command::Sensitive(sensitive) => sensitive.run(&folder, &output),
-        Command::Exclusions(exclusions) => exclusions.run(&folder, &output),
-        Command::Sites(sites) => sites.run(&folder, &output),
-        Command::Zones(zones) => zones.run(&folder, &output),
-        Command::Quarantine(quarantine) => match quarantine.run(&folder, &output) {
+        Command::Mapping(mapping) => mapping.run(folder, output),
+        Command::Vault(vault) => vault.run(folder, output),
+        Command::Days(days) => days.run(folder, output),
+        Command::Sensitive(sensitive) => sensitive.run(folder, output),
+        Command::Exclusions(exclusions) => exclusions.run(folder, output),
+        Command::Sites(sites) => sites.run(folder, output),
+        Command::Zones(zones) => zones.run(folder, output),
+        Command::Quarantine(quarantine) => match quarantine.run(folder, output) {
             Ok(outcome) => return outcome,
             Err(cause) => Err(cause),
         },
-        Command::Release(release) => release.run(&folder, &output),
-        Command::Query(query) => query.run(&folder, &output),
-        Command::Estimate(estimate) => estimate.run(&folder, &output),
-        Command::Event(event) => event.run(&folder, &output),
-        Command::Serve(serve) => serve.run(&folder, &output),
-        Command::Mirror(mirror) => mirror.run(&folder, &output),
+        Command::Release(release) => release.run(folder, output),
+        Command::Query(query) => query.run(folder, output),
+        Command::Estimate(estimate) => estimate.run(folder, output),
+        Command::Event(event) => event.run(folder, output),
+        Command::Serve(serve) => serve.run(folder, output),
+        Command::Mirror(mirror) => mirror.run(folder, output),
         #[cfg(feature = "cluster")]
-        Command::Scheduler(scheduler) => scheduler.run(&output),
+        Command::Scheduler(scheduler) => scheduler.run(output),
         #[cfg(feature = "cluster")]
         Command::Worker(worker) => worker.run(),
         #[cfg(feature = "cluster")]
-        Command::Cluster(cluster) => cluster.run(&folder, &output),
+        Command::Cluster(cluster) => cluster.run(folder, output),
         Command::Compute => server::worker::run(),
         Command::Keeper { programs, folder, started: true, .. } => {
             server::keeper::start(&programs, &folder)
@@ -284,31 +308,31 @@ fn main() -> ExitCode {
             server::keeper::run(&programs, &folder, &first)
         }
         Command::Keeper { programs, folder, .. } => server::keeper::first(&programs, &folder),
-        Command::User(user) => user.run(&folder, &output),
-        Command::Officer(officer) => officer.run(&folder, &output),
-        Command::Token(token) => token.run(&folder, &output),
-        Command::Partner(partner) => partner.run(&folder, &output),
-        Command::Agreement(agreement) => agreement.run(&folder, &output),
-        Command::Ledger(ledger) => ledger.run(&folder, &output),
-        Command::Register(register) => register.run(&folder, &output),
+        Command::User(user) => user.run(folder, output),
+        Command::Officer(officer) => officer.run(folder, output),
+        Command::Token(token) => token.run(folder, output),
+        Command::Partner(partner) => partner.run(folder, output),
+        Command::Agreement(agreement) => agreement.run(folder, output),
+        Command::Ledger(ledger) => ledger.run(folder, output),
+        Command::Register(register) => register.run(folder, output),
         Command::Witness(witness) => witness.run(&|value, text| output.result(value, || text)),
-        Command::Keys(keys) => keys.run(&folder, &output),
-        Command::Subject(subject) => subject.run(&folder, &output),
-        Command::Lab(lab) => lab.run(&folder, &output),
-        Command::Doctor(doctor) => doctor.run(&folder, &output),
-        Command::Trail(trail) => trail.run(&folder, &output),
-        Command::Backup(backup) => backup.run(&folder, &output),
-        Command::Restore(restore) => restore.run(&output),
-        Command::Upgrade(upgrade) => upgrade.run(&folder, &output),
-        Command::Purge(purge) => purge.run(&folder, &output),
-        Command::Freeze(freeze) => match freeze.run(&folder, &output) {
+        Command::Keys(keys) => keys.run(folder, output),
+        Command::Subject(subject) => subject.run(folder, output),
+        Command::Lab(lab) => lab.run(folder, output),
+        Command::Doctor(doctor) => doctor.run(folder, output),
+        Command::Trail(trail) => trail.run(folder, output),
+        Command::Backup(backup) => backup.run(folder, output),
+        Command::Restore(restore) => restore.run(output),
+        Command::Upgrade(upgrade) => upgrade.run(folder, output),
+        Command::Purge(purge) => purge.run(folder, output),
+        Command::Freeze(freeze) => match freeze.run(folder, output) {
             Ok(outcome) => return outcome,
             Err(cause) => Err(cause),
         },
-        Command::Thaw(thaw) => thaw.run(&folder, &output),
-        Command::Check(check) => check.run(&folder, &output),
-        Command::Text(text) => text.run(&folder, &output),
-        Command::Policy(policy) => policy.run(&folder, &output),
+        Command::Thaw(thaw) => thaw.run(folder, output),
+        Command::Check(check) => check.run(folder, output),
+        Command::Text(text) => text.run(folder, output),
+        Command::Policy(policy) => policy.run(folder, output),
         Command::Man { into } => command::man::run(help::with_examples(), into.as_deref()),
         Command::Completion { shell } => {
             let mut command = Arguments::command();

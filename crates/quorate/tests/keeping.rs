@@ -234,6 +234,8 @@ fn a_ledger_that_is_gone_after_a_publication_begins_no_new_budget() {
         "nothing is swept away"
     );
     world.data(&["ledger", "resume", "--count-all", "--reason", "ledger and keys are lost"]);
+    world.add_officers();
+    world.thaw();
     world.refused(&RUN, 4, "L01");
 }
 
@@ -344,5 +346,7 @@ fn a_changed_manifest_and_a_lost_key_are_faults_and_no_other_numbers() {
     // Whoever has lost it for good goes on with another, and with no budget.
     fs::remove_file(&anchor).unwrap();
     world.data(&["ledger", "resume", "--count-all", "--reason", "the keys are lost"]);
+    world.add_officers();
+    world.thaw();
     world.refused(&["release", "run", "presence", "--period", "2026-10"], 4, "L01");
 }

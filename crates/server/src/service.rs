@@ -262,6 +262,9 @@ impl Service {
                 std::thread::sleep(RULES);
                 // `/readyz` reports an audit log that cannot be written.
                 drop(service.accounts.trail().look());
+                if let Err(cause) = engine::run::record_rights(service.run.instance) {
+                    tracing::error!(code = cause.code().as_str(), "record of rights");
+                }
                 service.idle_sessions.sweep();
             }
         });

@@ -5,6 +5,7 @@
 //! purposes = ["retail planning"]
 //! products = ["residents", "web_audience"]
 //! questions = true
+//! ask_about = ["location"]   # all kinds of data when it is left out
 //! areas = []                 # all
 //! periods = { from = "2026-10", to = "2027-09" }
 //! share = "0.25"             # of each month's reserve; none when it is left out
@@ -14,12 +15,14 @@
 //!
 //! The keys of [`Terms`] are optional, and so are `adds_clients` and `client`.
 
+use std::collections::BTreeSet;
+
 use error::Code;
 use jiff::civil::Date;
 use serde::{Deserialize, Deserializer};
 
 use super::terms::date;
-use super::{Accreditation, Agreement, Licence, Organisation, Periods, Share, Terms};
+use super::{Accreditation, Agreement, DataKind, Licence, Organisation, Periods, Share, Terms};
 use crate::error::{AccessError, Result};
 use crate::name::{Name, excerpt};
 
@@ -29,6 +32,7 @@ struct File {
     purposes: Vec<String>,
     products: Vec<String>,
     questions: bool,
+    ask_about: Option<Vec<DataKind>>,
     areas: Vec<String>,
     periods: Months,
     #[serde(default)]
@@ -102,6 +106,30 @@ impl Agreement {
     #[must_use]
     pub fn adds_clients(&self) -> bool {
         toml::from_str::<File>(&self.text).is_ok_and(|file| file.adds_clients)
+    }
+
+    /// The kinds of data that its partner may ask about; none if it has no questions.
+    #[must_use]
+    pub fn asks_about(&self) -> BTreeSet<DataKind> {
+        if self.questions { self.data_kinds() } else { BTreeSet::new() }
+    }
+
+    /// The kinds that `ask_about` names, or all without that key.
+    pub(super) fn data_kinds(&self) -> BTreeSet<DataKind> {
+        let named = toml::from_str::<File>(&self.text).ok().and_then(|file| file.ask_about);
+        let named = named.unwrap_or_else(|| DataKind::ALL.into());
+        named.into_iter().chain([DataKind::Customers]).collect()
+    }
+
+    /// The same agreement with its questions limited to some kinds of data. It must come from a [`super::Draft`], whose
+    /// text has no tables.
+    ///
+    /// # Errors
+    /// `A06` when it has such a limit already.
+    #[doc(hidden)]
+    pub fn asking_about(&self, kinds: &[DataKind]) -> Result<Self> {
+        let words: Vec<&str> = kinds.iter().map(|kind| kind.word()).collect();
+        parse(&self.partner, &format!("{}ask_about = {}\n", self.text, toml::Value::from(words)))
     }
 
     /// What its seller calls it, if it is a client that the seller added.

@@ -51,6 +51,12 @@ impl Periods {
         let late = self.to.as_ref().is_some_and(|to| period > to.as_str());
         is_month(period) && period >= self.from.as_str() && !late
     }
+
+    /// Whether all its months are among those of `other`.
+    pub(super) fn is_within(&self, other: &Self) -> bool {
+        let ends_within = self.to().map_or(other.to().is_none(), |last| other.contains(last));
+        other.contains(self.from()) && ends_within
+    }
 }
 
 impl fmt::Display for Periods {

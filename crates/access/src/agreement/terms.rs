@@ -104,15 +104,11 @@ impl Agreement {
         // An empty list of areas means all of them. A client may name a town in its seller's region: the gate, which
         // knows the geography, compares their sectors.
         let is_local = !self.areas.is_empty() && (is_client || within(&self.areas, &seller.areas));
-        let last = self
-            .periods
-            .to()
-            .map_or(seller.periods.to().is_none(), |it| seller.periods.contains(it));
         let keys = [
             ("purposes", within(&self.purposes, &seller.purposes)),
             ("products", within(&self.products, &seller.products)),
             ("areas", seller.areas.is_empty() || is_local),
-            ("periods", seller.periods.contains(self.periods.from()) && last),
+            ("periods", self.periods.is_within(&seller.periods)),
             ("expires", self.expires <= seller.expires),
             ("authority", self.authority || !seller.authority),
             // Its share of the reserve would come on top of the seller's.

@@ -222,7 +222,7 @@ impl Run<'_> {
         Ok(before.and_then(|it| own.with_text(&self.kept_agreement(it)?.text)))
     }
 
-    fn kept_agreement(&self, digest: &str) -> Option<PolicyText> {
+    pub(super) fn kept_agreement(&self, digest: &str) -> Option<PolicyText> {
         let kept = policy::kept(self.instance, digest)?.pop();
         kept.filter(|it| blake3::hash(it.text.as_bytes()).to_hex().as_str() == digest)
     }

@@ -179,7 +179,7 @@ impl Run<'_> {
         for (charge, release) in all.clone() {
             let [by, reason] = [officer.id(), reason].map(str::to_owned);
             let withdrawal = Withdrawal { charge, release, by, reason };
-            super::withdrawn::record(self.instance, &mut ledger, withdrawal, &self.now())?;
+            ledger.withdraw(withdrawal, &self.now()).map_err(|cause| ledger_error(&cause))?;
         }
         remove_withdrawn(self.instance, ledger.history())?;
         Ok(all.into_iter().map(|it| it.1).collect())

@@ -5,21 +5,22 @@
 //! next records it there, and removes the file. A file that cannot be read freezes everything. Source: governance §6.
 
 use std::fs;
-use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
 use access::{Agreements, Name, Officer};
 use error::Code;
-use ledger::{Done, History, Ledger, Record, Step};
+use ledger::{Done, History, Step};
 
+use super::pending_freezes::{self, unreadable};
 use super::reason::checked;
+use super::rights;
 use super::rules::operator;
 use crate::run::Run;
 use error::{Error, Result, io_error};
 use planning::party::of_access;
-use vault::books::{hold_ledger, ledger_error, minute, read_ledger};
+use vault::books::{hold_ledger, minute, read_ledger};
 use vault::clock::Clock;
-use vault::instance::{FREEZING, Instance, listed, private_folder, write_new};
+use vault::instance::{FREEZING, Instance, private_folder, write_new};
 use vault::keys::random_name;
 
 /// The freezes that hold at one moment.
@@ -74,19 +75,8 @@ pub fn freeze(
 pub fn record_freezes(instance: &Instance, clock: &dyn Clock, waiting: &dyn Fn()) -> Result<()> {
     let mut ledger = hold_ledger(instance, waiting)?;
     crate::run::clock::check(instance, ledger.history(), clock)?;
-    record(instance, &mut ledger, clock)
-}
-
-/// Moves the freezes that wait into the ledger.
-pub(crate) fn record(instance: &Instance, ledger: &mut Ledger, clock: &dyn Clock) -> Result<()> {
-    for (path, step) in waiting(&instance.root)? {
-        let mut entries = ledger.history().entries().iter();
-        if !entries.any(|it| matches!(&it.record, Record::Step(it) if *it == step)) {
-            ledger.note(step, &minute(clock).to_string()).map_err(|cause| ledger_error(&cause))?;
-        }
-        fs::remove_file(&path).map_err(|cause| io_error("remove", &path, &cause))?;
-    }
-    Ok(())
+    rights::follow(instance, &mut ledger, clock)?;
+    pending_freezes::record(instance, &mut ledger, &minute(clock).to_string())
 }
 
 impl Run<'_> {
@@ -102,7 +92,7 @@ impl Run<'_> {
     /// The oldest freeze of a partner, or of all output, that holds.
     ///
     /// # Errors
-    /// `I86` when there is none; as [`ledger_error`].
+    /// `I86` when there is none; as [`read_ledger`].
     pub fn freeze_of(&self, partner: Option<&str>) -> Result<Step> {
         let of = Step::of_freeze(partner);
         let found = self.frozen()?.steps.into_iter().find(|it| it.of == of);
@@ -112,7 +102,7 @@ impl Run<'_> {
     /// Refuses all output while it is frozen, for a partner or for everybody.
     ///
     /// # Errors
-    /// `P14` in that case; as [`ledger_error`].
+    /// `P14` in that case; as [`read_ledger`].
     pub fn check_open(&self, partner: &str) -> Result<()> {
         self.frozen()?.check(partner)
     }
@@ -159,7 +149,7 @@ impl Frozen {
     }
 
     fn of_files(instance: &Instance) -> Result<Self> {
-        let steps = waiting(&instance.root)?.into_iter().map(|it| it.1).collect();
+        let steps = pending_freezes::read(&instance.root)?.into_iter().map(|it| it.1).collect();
         Ok(Self { root: instance.root.clone(), steps })
     }
 
@@ -177,31 +167,4 @@ impl Frozen {
         Err(Error::policy(Code::P14, "the operator has suspended answers and releases")
             .remedy("ask the operator; `quorate thaw` by two officers resumes them"))
     }
-}
-
-/// The freezes that are not yet in the ledger, with their files.
-fn waiting(root: &Path) -> Result<Vec<(PathBuf, Step)>> {
-    let mut found = Vec::new();
-    for path in listed(&root.join(FREEZING))? {
-        if path.extension().is_none_or(|it| it != "json") {
-            continue;
-        }
-        let bytes = match fs::read(&path) {
-            Err(cause) if cause.kind() == ErrorKind::NotFound => continue,
-            read => read.unwrap_or_default(),
-        };
-        let step = serde_json::from_slice::<Step>(&bytes).ok().filter(|it| it.done == Done::Frozen);
-        let step = step.unwrap_or_else(|| unreadable(&path));
-        found.push((path, step));
-    }
-    Ok(found)
-}
-
-/// The freeze of a file that says nothing. A later file of the same name is another freeze.
-fn unreadable(path: &Path) -> Step {
-    let made = path.metadata().and_then(|it| it.modified()).ok();
-    let hash = blake3::hash(format!("{} {made:?}", path.display()).as_bytes()).to_hex().to_string();
-    let [by, role, reason] =
-        ["unknown", "operator", "a file in `freezing` states no reason"].map(str::to_owned);
-    Step { done: Done::Frozen, of: Step::of_freeze(None), hash, by, role, reason, signature: None }
 }

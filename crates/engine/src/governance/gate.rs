@@ -3,12 +3,14 @@
 //!
 //! (1) A login restricted to released tables cannot ask questions, nor can a shell where officers approve releases.
 //! (2) The role allows the action. (3) The agreement of
-//! the partner, as it is written now, names what is wanted. (4) It is the one in the ledger, or has the approvals to become
+//! the partner, as it is written now, names what is wanted, and the kinds of data that its questions read. (4) It is the one in the ledger, or has the approvals to become
 //! that, and so are those of its sellers. A refusal follows from these, the ledger and the date, never from rows. Source: governance §1, §2.
 
-use access::{Agreement, Agreements, Use};
+use access::{Agreement, Agreements, DataKind, Use};
 use error::Code;
 use ledger::Ledger;
+use publication::model::Reads;
+use publication::{Selection, View};
 
 use super::event_brief::is_approved_brief;
 use super::freeze::check_open;
@@ -16,6 +18,7 @@ use crate::run::Run;
 use error::{Error, Result};
 use planning::partner::Partner;
 use planning::party::{Party, Who, of_access};
+use planning::plan::PrivatePlan;
 use planning::policy::Approval;
 
 impl Run<'_> {
@@ -26,6 +29,39 @@ impl Run<'_> {
     /// fault when it cannot be read.
     pub fn allow(&self, partner: &Partner, wanted: &Use<'_>) -> Result<()> {
         self.admitted_under(partner, wanted).map(drop)
+    }
+
+    /// [`Self::allow`] for a statement with these questions, whose kinds of data the agreement must name.
+    ///
+    /// # Errors
+    /// As [`Self::allow`].
+    #[doc(hidden)]
+    pub fn allow_plans<'plan>(
+        &self,
+        partner: &Partner,
+        wanted: &Use<'_>,
+        plans: impl IntoIterator<Item = &'plan PrivatePlan>,
+    ) -> Result<()> {
+        let Some(agreement) = self.admitted_under(partner, wanted)? else { return Ok(()) };
+        let read: Vec<DataKind> =
+            plans.into_iter().flat_map(|plan| data_kinds(plan.view, plan.selection())).collect();
+        if read.is_empty() { Ok(()) } else { agreement.check_data(&read).map_err(of_access) }
+    }
+
+    /// Whether a caller may ask about a view of a month, and so learn anything from the stored answers about it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn may_ask(
+        &self,
+        partner: &Partner,
+        month: &str,
+        view: View,
+        selection: &Selection,
+    ) -> bool {
+        let wanted = Use { question: true, periods: &[month], ..Use::default() };
+        self.admitted_under(partner, &wanted).is_ok_and(|agreement| {
+            agreement.is_none_or(|terms| terms.check_data(&data_kinds(view, selection)).is_ok())
+        })
     }
 
     /// [`Self::allow`], and the agreement that binds the caller, if one does.
@@ -83,6 +119,18 @@ impl Run<'_> {
         }
         Ok(())
     }
+}
+
+/// The kinds of data, beyond the customer record, that a question reads: in its own view, and in those of its cohorts.
+fn data_kinds(view: View, selection: &Selection) -> Vec<DataKind> {
+    let views = selection.cohorts.iter().map(|cohort| cohort.view).chain([view]);
+    let kinds = views.flat_map(|view| match view.facts().reads {
+        Reads::People => &[][..],
+        Reads::Web => &[DataKind::Browsing],
+        Reads::Presence | Reads::Activity | Reads::Stays => &[DataKind::Location],
+        Reads::StaysAndWeb => &[DataKind::Location, DataKind::Browsing],
+    });
+    kinds.copied().collect()
 }
 
 fn without_login() -> Error {

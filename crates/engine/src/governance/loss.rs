@@ -14,16 +14,17 @@ use publication::Period;
 use super::approval::superseded_by;
 use super::officers::{approval, sign};
 use super::reason::checked;
+use super::rights::{Restore, reconcile};
 use crate::publish::finish;
 use crate::run::Run;
 use error::{Error, Result};
-use vault::books::{ledger_error, minute, read_ledger};
+use vault::books::{hold_ledger, ledger_error, minute, read_ledger};
 use vault::clock::Clock;
 use vault::exclusions::{self, KeyFolder, note_restore};
 use vault::instance::Instance;
 use vault::keys::{checkpoint_signer, give_up_checkpoint, random_name};
 
-/// Resumes from a restored copy of the ledger: what was charged since it was made stays charged, and what was withdrawn stays so.
+/// Resumes from a restored copy of the ledger: what was charged since it was made stays charged, and what was revoked stays so.
 ///
 /// # Errors
 /// `L18` when nothing was restored; `L19` when only `count_all` would be safe; `I80` for an invalid reason; as
@@ -48,9 +49,20 @@ pub fn go_on(
         _ => None,
     });
     note_restore(instance, if count_all { KeyFolder::Doubtful } else { KeyFolder::Newest })?;
-    super::withdrawn::repeat(instance, &mut opened, &at)?;
+    let restore = Restore { reason: restored.reason, doubts_keys: count_all };
+    reconcile(instance, &mut opened, Some(restore), clock)?;
     super::approval::remove_withdrawn(instance, opened.history())?;
     told.ok_or_else(|| Error::fault(Code::F03, "the restoration was not recorded"))
+}
+
+/// Repeats what was revoked since a backup whose ledger is still the newest; [`go_on`] does so for any other.
+///
+/// # Errors
+/// `I80` for an invalid reason; as [`ledger_error`]; a fault of the machine.
+#[doc(hidden)]
+pub fn restore_rights(instance: &Instance, reason: &str, clock: &dyn Clock) -> Result<()> {
+    let restore = Restore { reason: checked(reason)?, doubts_keys: false };
+    reconcile(instance, &mut hold_ledger(instance, &|| ())?, Some(restore), clock)
 }
 
 impl Run<'_> {

@@ -64,8 +64,9 @@ impl Roster {
     /// # Errors
     /// As [`hold_ledger`].
     pub fn open(instance: &Instance, clock: &dyn Clock, waiting: &dyn Fn()) -> Result<Self> {
-        let ledger = hold_ledger(instance, waiting)?;
+        let mut ledger = hold_ledger(instance, waiting)?;
         crate::run::clock::check(instance, ledger.history(), clock)?;
+        super::rights::follow(instance, &mut ledger, clock)?;
         Ok(Self { ledger, now: minute(clock).to_string() })
     }
 

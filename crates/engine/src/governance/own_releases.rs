@@ -44,17 +44,23 @@ pub(crate) fn ever_published(history: &History) -> impl Iterator<Item = (&Charge
 /// The published versions of a release, the oldest first: those of its product and month, and of its partner if it is a
 /// partner's own. Each supersedes those before it. An answer to a question has none.
 pub(crate) fn versions(history: &History, own: &Charge, release: &str) -> Vec<(Charge, String)> {
-    let is_version = |other: &Charge, id: &str| {
-        let is_of_partner =
-            is_own(own, release) && is_own(other, id) && other.partner == own.partner;
-        (&other.subject, &other.period) == (&own.subject, &own.period)
-            && (!own.subject.is_question() || is_of_partner)
-    };
     let all = history.charges().into_iter().filter_map(|it| match it.state {
-        State::Published(of) if is_version(&it.charge, &of.release) => {
+        State::Published(of) if is_version_of((&it.charge, &of.release), (own, release)) => {
             Some((it.charge, of.release))
         }
         _ => None,
     });
     all.collect()
+}
+
+/// Whether two releases, each with its charge and its id, are such versions of each other.
+pub(crate) fn is_version_of(
+    (charge, release): (&Charge, &str),
+    (other_charge, other): (&Charge, &str),
+) -> bool {
+    let is_of_partner = is_own(charge, release)
+        && is_own(other_charge, other)
+        && charge.partner == other_charge.partner;
+    (&charge.subject, &charge.period) == (&other_charge.subject, &other_charge.period)
+        && (!charge.subject.is_question() || is_of_partner)
 }

@@ -11,9 +11,9 @@ use ledger::disk::Machine;
 use ledger::{Download, History, Record};
 use serde::Serialize;
 
-use super::life::own_lives;
-use super::life::{Life, lives};
-use super::own_releases::ever_published;
+use super::life::{Life, all_lives, lives, own_lives};
+use super::own_releases::is_own;
+use super::readers::Readers;
 use super::visibility::{Sight, visible_releases};
 use crate::publish::read_manifest;
 use crate::run::{Run, Use};
@@ -79,6 +79,44 @@ pub fn notices(lives: &[Life]) -> Vec<Notice> {
     notices
 }
 
+/// The notices about the answers to questions that were withdrawn; their product is `question`.
+fn notices_of_answers(history: &History) -> Vec<Notice> {
+    let withdrawn = history.entries().iter().filter_map(|entry| {
+        let Record::Withdrawal(withdrawal) = &entry.record else { return None };
+        let charged = history.charged().iter().find(|any| any.charge.id == withdrawal.charge)?;
+        let charge = &charged.charge;
+        (charge.subject.is_question() && !is_own(charge, &withdrawal.release)).then(|| Notice {
+            entry: entry.place,
+            at: entry.at.clone(),
+            release: withdrawal.release.clone(),
+            product: charge.subject.name().to_owned(),
+            period: charge.period.clone(),
+            superseded_by: None,
+            reason: withdrawal.reason.clone(),
+        })
+    });
+    withdrawn.collect()
+}
+
+/// Every notice about a release, a partner's own release or an answer, the oldest first: for the operator alone.
+#[must_use]
+pub fn all_notices(history: &History) -> Vec<Notice> {
+    let mut all = notices(&all_lives(history));
+    all.extend(notices_of_answers(history));
+    all.sort_by_key(|notice| notice.entry);
+    all
+}
+
+/// A partner who is owed a notice.
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+pub struct Addressee {
+    /// Its name.
+    pub partner: String,
+    /// The last address that any of its agreements gave.
+    pub contact: Option<String>,
+}
+
 impl Run<'_> {
     /// The published releases that a caller may read, the oldest first and those of its own zones last; for a public authority, those that two officers
     /// approved.
@@ -99,57 +137,48 @@ impl Run<'_> {
             .collect())
     }
 
-    /// The notices about releases that a caller's agreement covers, that it has downloaded, or that are of its own zones.
+    /// The notices about releases that a caller's agreement covers, and those that it is [owed](Self::owed).
     ///
     /// # Errors
     /// As [`Self::offered`].
     pub fn notices(&self, partner: &Partner) -> Result<Vec<Notice>> {
         self.allow(partner, &Use::default())?;
         let history = self.history()?;
-        let is_own = |it: &Notice| {
-            self.covers(partner, (&it.product, &it.period))
-                || downloads(&history, "")
-                    .any(|of| of.partner == partner.name && of.release == it.release)
-        };
         let mut all = notices(&own_lives(&history, partner));
-        all.extend(notices(&lives(&history)).into_iter().filter(is_own));
+        let (covered, mut others): (Vec<_>, Vec<_>) = notices(&lives(&history))
+            .into_iter()
+            .partition(|notice| self.covers(partner, (&notice.product, &notice.period)));
+        others.extend(notices_of_answers(&history));
+        if !others.is_empty() {
+            let readers = Readers::read(self, &history)?;
+            others.retain(|notice| readers.of(&history, &notice.release).contains(&partner.name));
+        }
+        all.extend(covered.into_iter().chain(others));
         all.sort_by_key(|it| it.entry);
         Ok(all)
     }
 
-    /// The partners who are owed a notice: those whose agreement names its product and month, and all who downloaded it.
+    /// The partners who are owed a notice: all who could read its release or answer at any time, or downloaded it.
     ///
-    /// Reads in SQL are not recorded, so a partner whose agreement has changed since the release is owed one too.
     /// Of a partner's own release nobody else is told.
     ///
     /// # Errors
     /// A fault when agreements or ledger cannot be read.
     pub fn owed(&self, notice: &Notice) -> Result<Vec<String>> {
+        Ok(self.addressees(notice)?.into_iter().map(|addressee| addressee.partner).collect())
+    }
+
+    /// The same with their addresses.
+    ///
+    /// # Errors
+    /// As [`Self::owed`].
+    #[doc(hidden)]
+    pub fn addressees(&self, notice: &Notice) -> Result<Vec<Addressee>> {
         let history = self.history()?;
-        if let Some((charge, _)) = ever_published(&history).find(|(_, id)| *id == notice.release) {
-            return Ok(vec![charge.partner.clone()]);
-        }
-        let all = super::agreements::agreements(self.instance, self.policy)?.into_iter();
-        let agreed = all.filter_map(|it| it.agreement.ok());
-        let agreed = agreed.filter(|it| {
-            it.products.contains(&notice.product) && it.periods.contains(&notice.period)
-        });
-        let took = downloads(&history, "").filter(|it| it.release == notice.release);
-        let since = history.entries().iter().map(|it| &it.record).skip_while(
-            |it| !matches!(it, Record::Publication(it) if it.release == notice.release),
-        );
-        let changed = since.filter_map(|it| match it {
-            Record::Agreement(it) if !it.changes.is_empty() => Some(it.partner.clone()),
-            _ => None,
-        });
-        let mut owed: Vec<String> = agreed
-            .map(|it| it.partner.to_string())
-            .chain(changed)
-            .chain(took.map(|it| it.partner.clone()))
-            .collect();
-        owed.sort();
-        owed.dedup();
-        Ok(owed)
+        let readers = Readers::read(self, &history)?;
+        let partners = readers.of(&history, &notice.release).into_iter();
+        let addressed = |partner: String| Addressee { contact: readers.contact(&partner), partner };
+        Ok(partners.map(addressed).collect())
     }
 
     /// Refuses whole files to a caller who may see only some of their rows.

@@ -78,7 +78,8 @@ impl Run<'_> {
             return Err(Error::fault(Code::F03, "the plan is not a question"));
         }
         let month = plan.period.to_string();
-        self.allow(partner, &Use { question: true, periods: &[&month], ..Use::default() })?;
+        let wanted = Use { question: true, periods: &[&month], ..Use::default() };
+        self.allow_plans(partner, &wanted, [plan])?;
         // Continue even if the ledger cannot be read now: the check under the writer's lock is definitive.
         if let (false, Ok(Some(publication))) = (fresh, self.answered(plan)) {
             return Ok(Outcome::stored(publication));

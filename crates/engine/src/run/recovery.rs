@@ -5,8 +5,7 @@ use ledger::Ledger;
 use ledger::disk::{Machine, Patience};
 
 use super::{Run, clock};
-use crate::governance::freeze;
-use crate::governance::{approval, held};
+use crate::governance::{approval, held, pending_freezes, rights};
 use crate::publish::recover;
 use vault::books::{hold_ledger, hold_ledger_with};
 
@@ -35,7 +34,8 @@ impl Run<'_> {
     /// Completes what other commands left for the ledger's next writer.
     pub(crate) fn catch_up(&self, mut ledger: Ledger) -> Result<Ledger> {
         clock::check(self.instance, ledger.history(), self.clock)?;
-        freeze::record(self.instance, &mut ledger, self.clock)?;
+        rights::follow(self.instance, &mut ledger, self.clock)?;
+        pending_freezes::record(self.instance, &mut ledger, &self.now())?;
         approval::remove_withdrawn(self.instance, ledger.history())?;
         for folder in [self.instance.releases_dir(), self.instance.answers_dir()] {
             recover(&Machine, &folder, ledger.history())?;

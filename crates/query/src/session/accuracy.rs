@@ -14,7 +14,7 @@ use engine::run::Use;
 use planning::forecast::{Forecast, PublicFigures, Sources, half_width, noise};
 use planning::plan::PrivatePlan;
 use privacy::Rho;
-use publication::{Manifest, Period, View};
+use publication::{Manifest, Period, Publication, View};
 use vault::Vault;
 
 use super::QuerySession;
@@ -117,12 +117,18 @@ impl QuerySession<'_> {
         let needs_answers = policy.questions.within_percent.is_some()
             && policy.people.is_none()
             && tables.iter().all(|it| it.view != View::Subscriber);
-        let answers =
+        let mut answers =
             if needs_answers && self.partner.places.is_none() && self.may_ask_about(period) {
                 self.run.answers_about_everybody(period)?
             } else {
                 Vec::new()
             };
+        // A forecast would tell of answers about kinds of data that the agreement leaves out.
+        answers.retain(|Publication { manifest, .. }| {
+            manifest.question.as_ref().is_some_and(|asked| {
+                self.run.may_ask(&self.partner, &manifest.period, asked.view, &asked.selection)
+            })
+        });
         let (codes, census) =
             (&self.context.lists_of(period).codes, Vault::open(self.run.instance)?.population()?);
         Ok(PublicFigures::of(Sources {

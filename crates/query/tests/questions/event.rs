@@ -10,6 +10,7 @@ use reference::Geography;
 use serde_json::{Value, json};
 use vault::clock::SystemClock;
 
+use super::kinds::analyst;
 use super::world::{Operator, generous, number_of, partner};
 use crate::door::{CELLS, CUSTOMERS, EVENTS, World, adult, cell, event};
 
@@ -94,6 +95,16 @@ fn an_answer_that_was_stored_while_its_day_was_withheld_is_not_taken_for_an_empt
     load(&world, ORDINARY_DAY, true);
     let report = report(&operator, &request()).unwrap();
     assert!(report["seen"].is_null() && report["attendance"].is_null(), "{report}");
+}
+
+#[test]
+fn an_event_is_a_question_about_location_even_if_it_is_stored() {
+    let (world, operator) = listed_between();
+    load(&world, ORDINARY_DAY, true);
+    let run = operator.run();
+    request().ask(&run, &analyst(&run, "ask_about = ['location']"), None).unwrap();
+    let refusal = request().ask(&run, &analyst(&run, "ask_about = ['browsing']"), None).err();
+    assert_eq!(refusal.unwrap().code(), Code::A07);
 }
 
 #[test]

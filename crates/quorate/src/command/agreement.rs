@@ -1,9 +1,10 @@
 //! `quorate agreement`: what partners agreed to, as it is written down.
 
+use std::collections::BTreeSet;
 use std::fmt::Write;
 use std::path::Path;
 
-use access::{Clients, DISCLOSURE};
+use access::{Clients, DISCLOSURE, DataKind};
 use clap::Subcommand;
 use engine::run::{Checked, Proposal, agreements, of_access};
 use error::{Code, Error, Result};
@@ -26,7 +27,7 @@ pub enum Agreement {
         #[command(flatten)]
         deciding: Deciding,
     },
-    /// Check that each file in `agreements/` is readable, has not expired, and names places and products that exist; say what each shows.
+    /// Check that each file in `agreements/` is readable, has not expired, and names places and products that exist; say what each shows, and which questions it allows.
     Check,
     /// List the recipients: class, licence, means of identification, resale, downloads, and what has changed.
     List,
@@ -109,7 +110,11 @@ fn list(instance: &Instance, policy: &Policy, output: &Output) -> Result<()> {
 
 fn described((of, outlook): &(Checked, Outlook)) -> Value {
     let expires = of.agreement.as_ref().ok().map(|it| it.expires.to_string());
-    json!({ "file": of.file.display().to_string(), "expires": expires, "outlook": outlook })
+    json!({ "file": of.file.display().to_string(), "expires": expires, "outlook": outlook, "ask_about": asks_about(of) })
+}
+
+fn asks_about(checked: &Checked) -> BTreeSet<DataKind> {
+    checked.agreement.as_ref().map(access::Agreement::asks_about).unwrap_or_default()
 }
 
 fn text(all: &[(Checked, Outlook)]) -> String {
@@ -120,6 +125,13 @@ fn text(all: &[(Checked, Outlook)]) -> String {
     for (it, outlook) in all {
         let expires = it.agreement.as_ref().map_or(String::new(), |it| it.expires.to_string());
         let _ = writeln!(text, "{}: valid until {expires}; {outlook}", it.file.display());
+        let kinds = asks_about(it);
+        let questions = if kinds.is_empty() {
+            "none".to_owned()
+        } else {
+            format!("about {}", DataKind::listed(&kinds))
+        };
+        let _ = writeln!(text, "  questions: {questions}");
     }
     format!("{text}\nUnder each agreement:\n{DISCLOSURE}")
 }

@@ -52,7 +52,7 @@ impl Load {
         let keys = custody::load(&self.file, &self.folder, &unseen("passphrase: ")?)?;
         output.result(&json!({ "folder": self.folder, "keys": keys }), || {
             format!(
-                "made {}: {}\na backup of the keys has no anchor. Copy the file `anchor` from the key folder of the \
+                "made {}: {}\na backup of the keys has no anchor. Copy `anchor`, `exclusions` and `rights.json` from the key folder of the \
                  stopped instance, or restore with --count-all",
                 self.folder.display(),
                 keys.join(", ")

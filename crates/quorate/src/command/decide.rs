@@ -5,7 +5,7 @@
 use access::{Accounts, DISCLOSURE, Happened, Officer};
 use clap::Args;
 use engine::run::{
-    PolicyDifference, PolicyEffect, Program, Proposal, Run, all_lives, notices, of_access,
+    PolicyDifference, PolicyEffect, Program, Proposal, Run, all_lives, all_notices, of_access,
     read_ledger,
 };
 use error::Result;
@@ -202,7 +202,7 @@ pub fn note(accounts: &Accounts, happened: Happened, officer: &Officer, what: &s
 
 /// Says which notice the publication or withdrawal of a release has caused, if any.
 pub fn owed(instance: &Instance, policy: &Policy, id: &str) -> Result<()> {
-    let all = notices(&all_lives(&*read_ledger(instance)?));
+    let all = all_notices(&*read_ledger(instance)?);
     let Some(notice) =
         all.iter().rfind(|it| it.superseded_by.as_deref().unwrap_or(&it.release) == id)
     else {

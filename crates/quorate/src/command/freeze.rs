@@ -7,7 +7,7 @@ use std::path::Path;
 use std::process::ExitCode;
 
 use clap::Args;
-use engine::run::{Proposal, freeze, record_freezes};
+use engine::run::{Proposal, freeze, record_freezes, record_rights};
 use error::Result;
 use planning::policy::Policy;
 use serde_json::json;
@@ -53,6 +53,8 @@ impl Freeze {
         Output::note(&format!("{of}: the freeze holds"));
         let instance = Instance::open(folder);
         let instance = || instance.as_ref().map_err(Clone::clone);
+        // Emptying the copy may take long. If this fails, recording the freeze in the ledger tries again.
+        drop(instance().and_then(record_rights));
         let recalled = instance().and_then(recall);
         let recorded = instance().and_then(|it| record_freezes(it, &SystemClock, &waiting));
         let copy = match &recalled {

@@ -3,7 +3,7 @@
 use std::fmt::Write;
 
 use clap::Args;
-use engine::run::{Compared, Inbox, Life, Stage, all_lives, notices, read_ledger};
+use engine::run::{Addressee, Compared, Inbox, Life, Stage, all_lives, all_notices, read_ledger};
 use error::{Code, Error, Result};
 use planning::policy::Policy;
 use publication::ALL;
@@ -141,21 +141,13 @@ pub fn show(instance: &Instance, id: &str, output: &Output) -> Result<()> {
 /// Lists the notices, each with the recipients who are owed it.
 pub fn list_notices(instance: &Instance, policy: &Policy, output: &Output) -> Result<()> {
     let (value, text) = with_run(instance, policy, |run| {
-        let (recipients, mut value, mut text) = (run.recipients()?, Vec::new(), String::new());
-        for notice in notices(&all_lives(&*run.history()?)) {
+        let (mut value, mut text) = (Vec::new(), String::new());
+        for notice in all_notices(&*run.history()?) {
             let _ = writeln!(text, "{notice}");
-            let mut to = Vec::new();
-            for partner in run.owed(&notice)? {
-                let contact = recipients
-                    .iter()
-                    .find(|it| it.partner == partner)
-                    .and_then(|it| it.contact.as_deref());
-                let _ = writeln!(
-                    text,
-                    "  to {partner} ({})",
-                    contact.unwrap_or("no contact is recorded")
-                );
-                to.push(json!({ "partner": partner, "contact": contact }));
+            let to = run.addressees(&notice)?;
+            for Addressee { partner, contact, .. } in &to {
+                let contact = contact.as_deref().unwrap_or("no contact is recorded");
+                let _ = writeln!(text, "  to {partner} ({contact})");
             }
             value.push(json!({ "notice": notice, "to": to }));
         }

@@ -3,10 +3,11 @@
 use std::fmt::Write;
 
 use clap::Args;
-use engine::run::{Program, Run, give_up, go_on};
+use engine::run::{Program, RestoredRights, Run, give_up, go_on, restored_rights};
 use error::Result;
 use ledger::Restoration;
 use planning::policy::Policy;
+use serde::Serialize;
 use serde_json::json;
 use vault::clock::SystemClock;
 use vault::instance::Instance;
@@ -20,7 +21,7 @@ pub struct Resume {
     /// The reason; it is recorded in the ledger, where auditors read it.
     #[arg(long, value_name = "TEXT")]
     reason: String,
-    /// Count the whole budget of every month up to now as spent; needed if the folder of keys is lost, or was restored too.
+    /// Count the whole budget of every month up to now as spent, and start frozen; needed if the folder of keys is lost, or was restored too.
     #[arg(long)]
     count_all: bool,
 }
@@ -39,19 +40,23 @@ impl Resume {
     pub fn run(self, instance: &Instance, output: &Output) -> Result<()> {
         let restoration = go_on(instance, &self.reason, self.count_all, &SystemClock)?;
         let exclusions = super::exclusions::apply(instance)?;
-        output.result(&restoration, || {
+        let rights = restored_rights(instance);
+        output.result(&WithRights { report: &restoration, rights: &rights }, || {
             format!(
-                "the ledger continues from this copy\n{}{REPEAT}\n{exclusions}",
+                "the ledger continues from this copy\n{}{rights}\n{exclusions}",
                 still_spent(&restoration)
             )
         })
     }
 }
 
-/// What a restored copy cannot know.
-pub const REPEAT: &str = "accounts, agreements and freezes are those of the copy. Before anybody asks a question, repeat every \
-                          later change: disable users, revoke tokens, narrow agreements, and freeze. If the key folder was lost, \
-                          repeat the withdrawals too";
+/// What a restore reports, with what it did about rights.
+#[derive(Serialize)]
+pub struct WithRights<'report, T> {
+    #[serde(flatten)]
+    pub report: &'report T,
+    pub rights: &'report RestoredRights,
+}
 
 /// What a restoration counts as spent, a line each.
 pub fn still_spent(restoration: &Restoration) -> String {

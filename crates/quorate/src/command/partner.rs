@@ -2,7 +2,9 @@
 
 use std::path::Path;
 
-use access::{Agreements, Draft, Licence, NewUser, Organisation, Role, Share, generate_password};
+use access::{
+    Agreements, DataKind, Draft, Licence, NewUser, Organisation, Role, Share, generate_password,
+};
 use clap::{Args, Subcommand, ValueEnum};
 use engine::run::{Life, Places, lives, of_access, read_ledger};
 use error::{Code, Error, Result};
@@ -55,6 +57,9 @@ pub struct Add {
     /// Allow charged questions with this share of each month's reserve, e.g. 0.25; the first user is then an analyst.
     #[arg(long, value_name = "SHARE")]
     questions: Option<String>,
+    /// Limit its questions to these kinds of data: customers, location, browsing; by default, all.
+    #[arg(long, value_delimiter = ',', value_name = "KINDS", requires = "questions")]
+    ask_about: Vec<String>,
     /// Let it add clients in the portal, within its own agreement; an officer approves each.
     #[arg(long)]
     adds_clients: bool,
@@ -118,7 +123,13 @@ impl Add {
         let policy = Policy::read(instance)?;
         let written =
             if self.adds_clients { Draft::agreement_of_reseller } else { Draft::agreement };
-        let agreement = written(&self.draft(instance, &policy)?, &self.name).map_err(of_access)?;
+        let mut agreement =
+            written(&self.draft(instance, &policy)?, &self.name).map_err(of_access)?;
+        if !self.ask_about.is_empty() {
+            let kinds = self.ask_about.iter().map(|word| word.parse().map_err(of_access));
+            let kinds: Vec<DataKind> = kinds.collect::<Result<_>>()?;
+            agreement = agreement.asking_about(&kinds).map_err(of_access)?;
+        }
         let (outlook, missing) = with_run(instance, &policy, |run| {
             Ok((query::outlook(&run, &agreement)?, run.approvals_missing(&agreement)?))
         })?;

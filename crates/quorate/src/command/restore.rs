@@ -5,13 +5,14 @@ use std::path::PathBuf;
 
 use backup::{Checked, Request, Restored, Spent};
 use clap::{ArgGroup, Args};
+use engine::run::restored_rights;
 use error::Result;
 use publication::Period;
 use vault::clock::SystemClock;
 use vault::instance::Instance;
 
 use crate::command::backup::listed;
-use crate::command::loss::{REPEAT, still_spent};
+use crate::command::loss::{WithRights, still_spent};
 use crate::command::thousands;
 use crate::output::Output;
 
@@ -27,10 +28,10 @@ pub struct Restore {
     /// The key folder: the instance's own, or one that `quorate keys restore` made.
     #[arg(long, value_name = "FOLDER")]
     keys: PathBuf,
-    /// Confirm that the key folder has the last anchor that the instance wrote; the later charges count as spent.
+    /// Confirm that the key folder has the last anchor and record of rights that the instance wrote; the later charges count as spent.
     #[arg(long, group = "way")]
     anchor_is_newest: bool,
-    /// Count the whole budget of every month up to now as spent; needed if the anchor is lost or may be an older copy.
+    /// Count the whole budget of every month up to now as spent, and start frozen; needed if the anchor is lost or may be an older copy.
     #[arg(long, group = "way")]
     count_all: bool,
     /// Only check that these keys open the backup, and that it is complete; writes nothing.
@@ -62,7 +63,9 @@ impl Restore {
         } else {
             super::exclusions::apply(&Instance::open(&restored.folder)?)?
         };
-        output.result(&restored, || format!("{}\n{last_line}", text(&restored)))
+        let rights = restored_rights(&Instance::open_older(&restored.folder)?);
+        let report = WithRights { report: &restored, rights: &rights };
+        output.result(&report, || format!("{}{rights}\n{last_line}", text(&restored)))
     }
 }
 
@@ -88,5 +91,5 @@ fn text(restored: &Restored) -> String {
     for error in missing {
         let _ = writeln!(text, "{error}");
     }
-    text + REPEAT
+    text
 }

@@ -3,7 +3,7 @@
 use std::fmt::Write;
 use std::path::Path;
 
-use access::{Event, Trail as Noted};
+use access::{Trail as Noted, TrailLine};
 use clap::Args;
 use engine::run::of_access;
 use error::Result;
@@ -29,13 +29,13 @@ impl Trail {
         let instance = Instance::open(folder)?;
         let now = SystemClock.now();
         let since = now.checked_sub(Span::new().hours(i64::from(self.days) * 24)).unwrap_or(now);
-        let mut events = Noted::of(&instance.root).read(since).map_err(of_access)?;
+        let mut events = Noted::of(&instance.root).lines(since).map_err(of_access)?;
         events.retain(|it| self.user.is_none() || it.user == self.user);
         output.result(&events, || listed(&events))
     }
 }
 
-fn listed(events: &[Event]) -> String {
+fn listed(events: &[TrailLine]) -> String {
     if events.is_empty() {
         return "no entries in this period".to_owned();
     }
@@ -44,8 +44,7 @@ fn listed(events: &[Event]) -> String {
         "at", "happened", "user", "from", "by"
     );
     for it in events {
-        let happened = serde_json::to_value(it.happened).unwrap_or_default();
-        let happened = happened.as_str().unwrap_or_default().replace('_', " ");
+        let happened = it.happened.replace('_', " ");
         let (at, user) = (it.at.strftime("%Y-%m-%d %H:%M:%S"), it.user.as_deref().unwrap_or("-"));
         let from = it.from.map_or_else(|| "-".to_owned(), |it| it.to_string());
         let more =

@@ -1,5 +1,8 @@
 //! The drill: back up under load, lose the machine, restore, and get the same answers for the same spent budget.
 
+#[path = "rights.rs"]
+mod rights;
+
 use std::fs;
 use std::io::Write;
 use std::process::{Command, Output, Stdio};
@@ -43,8 +46,10 @@ impl World {
         let mut command = Command::new(env!("CARGO_BIN_EXE_quorate"));
         command.args(["--config", "data/quorate.toml"]).args(arguments);
         command.current_dir(self.root.path()).stdout(Stdio::piped()).stderr(Stdio::piped());
+        command.env("XDG_STATE_HOME", self.path("state"));
         let mut child = command.stdin(Stdio::piped()).spawn().unwrap();
-        writeln!(child.stdin.take().unwrap(), "{line}").unwrap();
+        // A command that needs no input may have ended already.
+        drop(writeln!(child.stdin.take().unwrap(), "{line}"));
         child.wait_with_output().unwrap()
     }
 
@@ -104,13 +109,15 @@ fn a_backup_under_load_gives_the_same_answers_on_another_machine_and_no_budget_b
     let before = state();
     world.data(&["backup", "last"]);
     world.rows(ON_THE_WEB);
-    let (spent, anchor) = (world.spent(), fs::read(world.path("keys/anchor")).unwrap());
+    let spent = world.spent();
+    let rescued = ["keys/anchor", "keys/rights.json"].map(|file| world.path(file));
+    let rescued = rescued.map(|path| (fs::read(&path).unwrap(), path));
 
     world.lose(&["data", "keys"]);
     world.keys_ok(&["restore", "keys.age", "saved"]);
     copy(&world.path("saved"), &world.path("keys"));
     assert!(world.refused(&restore("last", NEWEST), 5, "B04").contains("--count-all"));
-    fs::write(world.path("keys/anchor"), &anchor).unwrap();
+    rescued.iter().try_for_each(|(bytes, path)| fs::write(path, bytes)).unwrap();
     // Each restore moves the anchor to a history that is shorter than the next backup's.
     for backup in ["first", "busy-1", "busy-2", "last"] {
         let restored = world.data(&restore(backup, NEWEST));
@@ -134,10 +141,13 @@ fn a_backup_under_load_gives_the_same_answers_on_another_machine_and_no_budget_b
     world.rows(ON_THE_WEB);
     assert_ne!(world.spent(), spent, "the lost answer is paid for again");
 
-    // Without the anchor, stored answers stay and nothing new is answered.
+    // Without the anchor, stored answers return with a thaw, and nothing new is answered.
     world.lose(&["data", "keys"]);
     copy(&world.path("saved"), &world.path("keys"));
     world.data(&restore("last", &["--count-all"]));
+    world.refused(&["query", BY_AGE], 3, "P14");
+    world.add_officers();
+    world.thaw();
     assert_eq!(world.rows(BY_AGE), before.0[1]);
     assert_eq!(world.run(&["query", ON_THE_WEB]).status.code(), Some(4));
 }

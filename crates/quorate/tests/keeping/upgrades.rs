@@ -64,8 +64,11 @@ fn opened(world: &World) -> (BTreeMap<PathBuf, Vec<u8>>, BTreeMap<String, Vec<u8
     };
     // A killed command may leave the draft of a key.
     all.retain(|name, _| !is_new_key(name.to_str().unwrap()));
+    // The record of rights and the audit log have the time of day.
+    all.retain(|name, _| !name.starts_with("data/trail"));
     for (name, bytes) in &mut all {
-        if name.extension().is_some_and(|it| it == "enc") {
+        let is_of_rights = name.ends_with("rights.json") || name.ends_with("rights-seen.json");
+        if is_of_rights || name.extension().is_some_and(|it| it == "enc") {
             bytes.clear();
         } else if name.ends_with("vault/manifest.json") {
             let lines = str::from_utf8(bytes).unwrap().lines();

@@ -60,6 +60,10 @@ fn a_repeated_statement_opens_few_files_and_obeys_new_rules_at_once() {
     assert!(http::ask(serving, STORED).is_ok());
     serving.agree("questions = true", "questions = false");
     assert_eq!(answered(), [false; 3]);
+    serving.agree("questions = true", "questions = true\nask_about = ['location']");
+    assert_eq!(answered(), [true; 3]);
+    let browsing = "SELECT COUNT(DISTINCT subscriber_id) FROM visit";
+    assert_eq!(protocols.map(|ask| ask(browsing)), [false; 3]);
     drop(ledger);
     serving.agree("questions = true", "questions = true");
     assert!(http::ask(serving, STORED).is_ok());
