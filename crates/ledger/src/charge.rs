@@ -226,6 +226,7 @@ impl Ledger {
         let costs = requests.iter().map(|request| request.cost);
         let cost = costs.fold(Budget::ZERO, Budget::saturating_add);
         self.afford(&ChargeRequest { cost, ..first.clone() })?;
+        self.reserve(requests.len())?;
         let (mut charges, mut last) = (Vec::new(), None);
         for request in requests {
             let receipt = self.pay(request, None, at)?;
@@ -291,8 +292,19 @@ impl Ledger {
             instalment,
         };
         self.history.books().series.check(&charge).map_err(LedgerError::Instalment)?;
+        self.reserve(1)?;
         self.append(Record::Charge(charge), at)?;
         Ok(Receipt { plan: request.plan, charge: id, days })
+    }
+
+    /// Makes sure that a full disk cannot come between the next charges and their receipt.
+    fn reserve(&mut self, charges: usize) -> Result<(), LedgerError> {
+        // This is a write like any other: an unsure ledger makes none, and `append` says so.
+        if !std::mem::replace(&mut self.unsure, true) {
+            self.storage.reserve(charges, &self.history.anchor())?;
+            self.unsure = false;
+        }
+        Ok(())
     }
 
     /// Records where the release of a charge can be read.

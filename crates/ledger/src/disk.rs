@@ -61,6 +61,15 @@ pub trait Disk: Send + Sync {
     /// What the file system says.
     fn append(&self, path: &Path, bytes: &[u8]) -> io::Result<()>;
 
+    /// Sets space aside for the next `bytes` that are appended to a file, so that a disk which fills meanwhile still takes
+    /// them. The file is created when it is not there, and gives back what was set aside before. Its bytes do not change.
+    ///
+    /// # Errors
+    /// What the file system says; `StorageFull` when it has no such space.
+    fn reserve(&self, path: &Path, _bytes: u64) -> io::Result<()> {
+        self.append(path, &[])
+    }
+
     /// Makes a file's bytes, or a folder's names, durable.
     ///
     /// # Errors
@@ -135,19 +144,36 @@ pub fn durable_folder(disk: &dyn Disk, path: &Path) -> io::Result<()> {
     }
 }
 
+/// What was done, to which file, and why it failed.
+pub(crate) type Failure = (&'static str, PathBuf, io::Error);
+
 /// Replaces a file whole: the old or the new one after a crash, the new one after the return.
 ///
 /// # Errors
 /// What the file system says, with what was done to which file.
-pub(crate) fn replace(
+pub(crate) fn replace(disk: &dyn Disk, path: &Path, bytes: &[u8]) -> Result<(), Failure> {
+    let temporary = path.with_extension("new");
+    disk.write(&temporary, bytes).map_err(|cause| ("write", temporary.clone(), cause))?;
+    move_over(disk, &temporary, path)
+}
+
+/// The same through an empty `spare` file beside it, for which space was reserved.
+///
+/// # Errors
+/// As [`replace`].
+pub(crate) fn replace_through(
     disk: &dyn Disk,
+    spare: &Path,
     path: &Path,
     bytes: &[u8],
-) -> Result<(), (&'static str, PathBuf, io::Error)> {
-    let temporary = path.with_extension("new");
+) -> Result<(), Failure> {
+    disk.append(spare, bytes).map_err(|cause| ("write", spare.to_owned(), cause))?;
+    move_over(disk, spare, path)
+}
+
+fn move_over(disk: &dyn Disk, temporary: &Path, path: &Path) -> Result<(), Failure> {
     let folder = path.parent().unwrap_or(Path::new(""));
-    disk.write(&temporary, bytes).map_err(|cause| ("write", temporary.clone(), cause))?;
-    disk.sync(&temporary).map_err(|cause| ("make durable", temporary.clone(), cause))?;
-    disk.rename(&temporary, path).map_err(|cause| ("replace", path.to_owned(), cause))?;
+    disk.sync(temporary).map_err(|cause| ("make durable", temporary.to_owned(), cause))?;
+    disk.rename(temporary, path).map_err(|cause| ("replace", path.to_owned(), cause))?;
     disk.sync(folder).map_err(|cause| ("make durable", folder.to_owned(), cause))
 }

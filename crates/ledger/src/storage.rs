@@ -6,8 +6,11 @@ use std::sync::Arc;
 
 use crate::anchor::Anchor;
 use crate::checkpoint;
-use crate::disk::{Disk, Lock, Patience, durable_folder, replace};
+use crate::disk::{Disk, Failure, Lock, Patience, durable_folder, replace, replace_through};
 use crate::error::LedgerError;
+
+/// More than a checkpoint has, than a charge without strata has, and than one charge adds to the anchor.
+const BLOCK: u64 = 4_096;
 
 /// The files of a ledger: its entries and checkpoint, and the anchor outside the data folder.
 #[derive(Clone, Debug)]
@@ -39,6 +42,8 @@ pub(crate) struct Image {
 pub(crate) struct Storage {
     disk: Arc<dyn Disk>,
     place: Place,
+    /// How many of the next entries have a spare anchor and checkpoint ([`Storage::reserve`]).
+    spares: usize,
     _lock: Lock,
 }
 
@@ -58,7 +63,7 @@ impl Storage {
         let lock = disk.lock(&path, patience).map_err(|cause| failed("lock", &path, cause))?;
         let lock = lock.ok_or_else(|| LedgerError::Busy(dir.to_owned()))?;
         let place = Place::new(dir, anchor);
-        Ok(Self { disk, place, _lock: lock })
+        Ok(Self { disk, place, spares: 0, _lock: lock })
     }
 
     /// Where it is.
@@ -71,6 +76,36 @@ impl Storage {
         read(&*self.disk, &self.place)
     }
 
+    /// Sets aside the space that the next `entries` need, with the anchor and the checkpoint of each.
+    ///
+    /// An entry is durable before its anchor is written. Without this, a disk that fills between the two would leave a
+    /// charge without its receipt.
+    pub fn reserve(&mut self, entries: usize, anchor: &Anchor) -> Result<(), LedgerError> {
+        if self.spares >= entries {
+            return Ok(());
+        }
+        let bytes = |count: usize| u64::try_from(count).unwrap_or(u64::MAX);
+        let Place { entries: log, checkpoint, anchor: anchor_file } = &self.place;
+        let no_space = |path: &Path, cause| failed("reserve space for", path, cause);
+        // A single line that is torn is no charge, but the first of several would be.
+        if entries > 1 {
+            let reserved = self.disk.reserve(log, BLOCK.saturating_mul(bytes(entries)));
+            reserved.map_err(|cause| no_space(log, cause))?;
+        }
+        let sizes = [(anchor_file, bytes(anchor.line().len()) + BLOCK), (checkpoint, BLOCK)];
+        for number in 1..=entries {
+            for (file, size) in sizes {
+                let spare = spare(file, number);
+                let emptied = self.disk.write(&spare, &[]);
+                emptied
+                    .and_then(|()| self.disk.reserve(&spare, size))
+                    .map_err(|cause| no_space(&spare, cause))?;
+            }
+        }
+        self.spares = entries;
+        Ok(())
+    }
+
     /// Adds bytes at the end of the entries; durable only after [`Storage::sync`].
     pub fn append(&self, bytes: &[u8]) -> Result<(), LedgerError> {
         let path = &self.place.entries;
@@ -79,7 +114,7 @@ impl Storage {
 
     /// Writes the entries anew, durably: what was read may only have been in memory.
     pub fn rewrite(&self, bytes: &[u8]) -> Result<(), LedgerError> {
-        self.replace(&self.place.entries, bytes)
+        replace(&*self.disk, &self.place.entries, bytes).map_err(of_failure)
     }
 
     /// Returns once every entry survives a loss of power.
@@ -93,18 +128,29 @@ impl Storage {
         self.replace(&self.place.anchor, anchor.line().as_bytes())
     }
 
-    /// Replaces the checkpoint, durably.
-    pub fn move_checkpoint(&self, note: &[u8]) -> Result<(), LedgerError> {
-        self.replace(&self.place.checkpoint, note)
+    /// Replaces the checkpoint, durably. That ends an entry, and so uses up its spare files.
+    pub fn move_checkpoint(&mut self, note: &[u8]) -> Result<(), LedgerError> {
+        self.replace(&self.place.checkpoint, note)?;
+        self.spares = self.spares.saturating_sub(1);
+        Ok(())
     }
 
     fn replace(&self, path: &Path, bytes: &[u8]) -> Result<(), LedgerError> {
-        replace(&*self.disk, path, bytes).map_err(|(act, path, cause)| LedgerError::Disk {
-            act,
-            path,
-            cause,
-        })
+        let replaced = match self.spares {
+            0 => replace(&*self.disk, path, bytes),
+            number => replace_through(&*self.disk, &spare(path, number), path, bytes),
+        };
+        replaced.map_err(of_failure)
     }
+}
+
+/// The name of a file's spare with this number, from 1.
+fn spare(file: &Path, number: usize) -> PathBuf {
+    file.with_extension(if number == 1 { "new".to_owned() } else { format!("{number}.new") })
+}
+
+fn of_failure((act, path, cause): Failure) -> LedgerError {
+    LedgerError::Disk { act, path, cause }
 }
 
 /// What is stored at `place`, read without the lock.

@@ -6,6 +6,9 @@ use std::os::unix::fs::{DirBuilderExt, OpenOptionsExt};
 use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 
+use rustix::fs::{FallocateFlags, fallocate, fstatvfs};
+use rustix::io::Errno;
+
 use super::{Disk, Lock, Patience};
 
 /// For its owner alone: a file, and a folder.
@@ -44,6 +47,25 @@ impl Disk for Machine {
     fn append(&self, path: &Path, bytes: &[u8]) -> io::Result<()> {
         let mut options = OpenOptions::new();
         options.create(true).append(true).mode(FILE).open(path)?.write_all(bytes)
+    }
+
+    fn reserve(&self, path: &Path, bytes: u64) -> io::Result<()> {
+        let file = OpenOptions::new().create(true).append(true).mode(FILE).open(path)?;
+        let length = file.metadata()?.len();
+        // Cutting a file to its own length frees the blocks behind its end.
+        file.set_len(length)?;
+        if bytes == 0 {
+            return Ok(());
+        }
+        match fallocate(&file, FallocateFlags::KEEP_SIZE, length, bytes) {
+            // Some network file systems set nothing aside, and can only say what is free now.
+            Err(Errno::OPNOTSUPP) => {
+                let space = fstatvfs(&file)?;
+                let free = space.f_bavail.saturating_mul(space.f_frsize);
+                if free < bytes { Err(Errno::NOSPC.into()) } else { Ok(()) }
+            }
+            reserved => Ok(reserved?),
+        }
     }
 
     fn sync(&self, path: &Path) -> io::Result<()> {

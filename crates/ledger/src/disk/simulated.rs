@@ -87,6 +87,8 @@ struct State {
     steps: usize,
     trouble: Option<Trouble>,
     dead: bool,
+    /// The bytes that a file may still grow by on a full disk.
+    reserved: BTreeMap<Inode, usize>,
 }
 
 /// A handle; clones share the disk, as one process after another does.
@@ -103,6 +105,7 @@ impl SimulatedDisk {
             steps: 0,
             trouble: None,
             dead: false,
+            reserved: BTreeMap::new(),
         })))
     }
 
@@ -229,6 +232,14 @@ impl State {
         }
     }
 
+    /// Whether so many bytes were set aside for a file; they are used up then.
+    fn take_reserved(&mut self, path: &Path, bytes: usize) -> bool {
+        let left = self.find(path).ok().and_then(|inode| self.reserved.get_mut(&inode));
+        let Some(left) = left.filter(|left| **left >= bytes) else { return false };
+        *left -= bytes;
+        true
+    }
+
     fn lose_power(&mut self) {
         let chance = &mut self.chance;
         for node in &mut self.nodes {
@@ -313,6 +324,7 @@ impl Disk for SimulatedDisk {
             if fault != Fault::Undone {
                 *state.bytes(path)? = part(bytes, fault).to_vec();
                 let inode = state.find(path)?;
+                state.reserved.remove(&inode);
                 if let Node::File { doomed, .. } = &mut state.nodes[inode] {
                     *doomed = false;
                 }
@@ -322,9 +334,21 @@ impl Disk for SimulatedDisk {
     }
 
     fn append(&self, path: &Path, bytes: &[u8]) -> io::Result<()> {
-        self.step(true, |state, fault| {
+        let is_reserved = self.state().take_reserved(path, bytes.len());
+        self.step(!is_reserved, |state, fault| {
             if fault != Fault::Undone {
                 state.bytes(path)?.extend_from_slice(part(bytes, fault));
+            }
+            Ok(())
+        })
+    }
+
+    fn reserve(&self, path: &Path, bytes: u64) -> io::Result<()> {
+        self.step(bytes > 0, |state, fault| {
+            if fault == Fault::Done {
+                state.bytes(path)?;
+                let inode = state.find(path)?;
+                state.reserved.insert(inode, usize::try_from(bytes).unwrap());
             }
             Ok(())
         })

@@ -119,13 +119,15 @@ fn only_the_owner_may_enter_the_folders_it_creates() {
 fn a_charge_that_could_not_be_anchored_stops_the_writer_and_not_the_ledger() {
     let place = filled();
     let mut ledger = place.open();
-    let keys = place.anchor.parent().unwrap();
-    let away = keys.with_extension("away");
-    fs::rename(keys, &away).unwrap();
+    // No file can take the place of a folder.
+    let away = place.anchor.with_extension("away");
+    fs::rename(&place.anchor, &away).unwrap();
+    fs::create_dir(&place.anchor).unwrap();
     for _ in 0..2 {
         assert!(ledger.charge(request(7, budget("0.001", "0")), AT).is_err());
     }
-    fs::rename(&away, keys).unwrap();
+    fs::remove_dir(&place.anchor).unwrap();
+    fs::rename(&away, &place.anchor).unwrap();
     drop(ledger);
     assert_eq!(place.open().history().spent("2026-10"), budget("0.031", "3e-12"));
 }
