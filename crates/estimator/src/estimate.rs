@@ -3,6 +3,7 @@
 mod comparison;
 
 use publication::dimension::Dimension;
+use publication::share_guard::NoisyCount;
 use publication::{Manifest, Ratio};
 use serde::Serialize;
 
@@ -123,6 +124,9 @@ pub(crate) struct Support {
     /// The customers who were seen, likewise. For a cell under the threshold, half of the most that it may have.
     pub customers: f64,
     pub customers_noise: f64,
+    /// For the guard of shares: the variance of those customers' noise, and how many more there may be for other reasons.
+    pub variance: f64,
+    pub shortfall: f64,
     /// For a share, the customers that its whole surely has.
     pub whole: f64,
     /// The fewest people that a figure may describe.
@@ -130,12 +134,27 @@ pub(crate) struct Support {
 }
 
 impl Support {
+    /// That of a cell with these `customers`, in a table whose noise is `sigma`.
+    pub fn of_customers(customers: Ratio, sigma: f64, floor: f64) -> Self {
+        let NoisyCount { variance, shortfall, .. } = NoisyCount::printed(customers, sigma);
+        Self {
+            customers: customers.value,
+            customers_noise: customers.value - customers.lo,
+            variance,
+            shortfall,
+            floor,
+            ..Self::default()
+        }
+    }
+
     pub fn sum<'all>(parts: impl IntoIterator<Item = &'all Self>) -> Self {
         parts.into_iter().fold(Self::default(), |sum, part| Self {
             number: sum.number + part.number,
             number_noise: sum.number_noise.hypot(part.number_noise),
             customers: sum.customers + part.customers,
             customers_noise: sum.customers_noise.hypot(part.customers_noise),
+            variance: sum.variance + part.variance,
+            shortfall: sum.shortfall + part.shortfall,
             whole: sum.whole.max(part.whole),
             floor: sum.floor.max(part.floor),
         })
@@ -143,7 +162,9 @@ impl Support {
 
     /// The customers that a whole surely has besides those of this part.
     pub fn rest_of(&self, whole: &Self) -> f64 {
-        whole.customers - self.customers - whole.customers_noise.hypot(self.customers_noise)
+        let mut part = NoisyCount::new(self.customers, self.variance);
+        part.shortfall = self.shortfall;
+        part.sure_rest_of(NoisyCount::new(whole.customers, whole.variance))
     }
 }
 
@@ -175,16 +196,10 @@ impl Estimate {
             printed.value - printed.lo,
             above,
         );
-        let customers_noise = customers.value - customers.lo;
         Self {
             quantity: Some(quantity),
             is_lower_bound: !printed.hi.is_finite(),
-            support: Support {
-                customers: customers.value,
-                customers_noise,
-                floor,
-                ..Support::default()
-            },
+            support: Support::of_customers(customers, 0.0, floor),
             ..Self::absent(Vec::new(), State::Published, Unit::Count)
         }
     }
@@ -253,13 +268,17 @@ impl Estimate {
         let is_filled = parts.iter().all(|part| part.quantity.is_some())
             && 2 * published().count() >= parts.len();
         let counted = parts.iter().filter(|part| is_filled || part.state == State::Published);
+        let mut support = Support::sum(published().map(|part| &part.support));
+        // The small parts that are filled in belong to a share of this sum, and not to what that leaves.
+        let small = parts.iter().filter(|part| is_filled && part.state == State::TooSmall);
+        support.shortfall += small.map(|part| 2.0 * part.support.customers).sum::<f64>();
         Self {
             quantity: Some(Quantity::sum(counted.filter_map(|part| part.quantity.as_ref()))),
             is_near_threshold: published().all(|part| part.is_near_threshold),
             outage: parts.iter().filter_map(|part| part.outage).reduce(f64::max),
             lacks_parts: !is_filled || parts.iter().any(|part| part.lacks_parts),
             is_lower_bound: published().any(|part| part.is_lower_bound),
-            support: Support::sum(published().map(|part| &part.support)),
+            support,
             ..Self::absent(labels, State::Published, first.unit)
         }
     }
@@ -275,7 +294,10 @@ impl Estimate {
     #[must_use]
     pub fn percent_of(&self, whole: &Self) -> Self {
         let mut share = self.over(whole, Unit::Percent);
-        share.support.whole = self.support.customers + self.support.rest_of(&whole.support);
+        // Corrections and weights may raise the printed share above that of the customers who were seen.
+        let as_printed = share.value().unwrap_or_default() / 100.0 * whole.support.customers;
+        let part = Support { customers: as_printed.max(self.support.customers), ..self.support };
+        share.support.whole = self.support.customers + part.rest_of(&whole.support);
         share.guarded()
     }
 

@@ -6,7 +6,7 @@
 //! 4. Sums, shares, indexes and changes carry these sources along, so what two figures share cancels.
 //!
 //! Guarantee: it reads published figures alone and costs no budget. It states no hidden cell, and no share whose rest
-//! may be fewer people than the floor. Manual: docs/estimates.md.
+//! may be fewer people than the floor (`publication::share_guard`). Manual: docs/estimates.md.
 //!
 //! Only Quorate's own crates use this one, and its items may change in any version.
 

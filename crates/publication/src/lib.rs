@@ -43,6 +43,8 @@ mod range;
 #[doc(hidden)]
 pub mod scan;
 mod selection;
+#[doc(hidden)]
+pub mod share_guard;
 mod shares;
 mod sheet;
 mod view;

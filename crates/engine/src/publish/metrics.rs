@@ -19,6 +19,7 @@ pub use place::derived_from;
 pub use uplift::Baselines;
 
 use publication::dimension::Dimension;
+use publication::share_guard::NoisyCount;
 use publication::{Manifest, Measure, Metric, Metrics, Ratio, Row, Sheet};
 
 use planning::plan::PrivatePlan;
@@ -74,6 +75,20 @@ impl Source<'_> {
         table.map_or(f64::MAX, publication::MarginalRecord::hidden_at_most)
     }
 
+    /// The share of some people in a whole that contains them, if the guard of shares allows it; `level` is the part's table.
+    fn share_of_people(
+        &self,
+        level: &str,
+        part: Option<Ratio>,
+        whole: Option<Ratio>,
+    ) -> Option<Ratio> {
+        let table = self.manifest.marginals.iter().find(|table| table.name == level);
+        let sigma = table.map_or(0.0, |table| table.sigma);
+        let is_allowed = NoisyCount::printed(part?, sigma)
+            .leaves_floor_of(NoisyCount::printed(whole?, sigma), self.manifest.floor.into());
+        share_of_amount(part, whole).filter(|_| is_allowed)
+    }
+
     /// A metric about the cell of a row.
     fn metric(&self, name: &str, row: &Row, value: Option<Ratio>, base: &str) -> Metric {
         let keys = self.tables.sheet.keys.iter().map(|it| it.name());
@@ -99,8 +114,8 @@ fn per_person(amount: Option<Ratio>, people: Option<Ratio>) -> Option<Ratio> {
     quotient(amount, people).map(|it| it.at_least(1.0))
 }
 
-/// The same of a part of the whole.
-fn share(part: Option<Ratio>, whole: Option<Ratio>) -> Option<Ratio> {
+/// The same of a part of all visits or minutes. People have [`Source::share_of_people`].
+fn share_of_amount(part: Option<Ratio>, whole: Option<Ratio>) -> Option<Ratio> {
     quotient(part, whole).map(|it| it.at_most(1.0))
 }
 

@@ -251,11 +251,14 @@ impl<'model> Homes<'model> {
                 number_noise: total.number_noise.hypot(residents.number_noise),
                 customers: total.customers - residents.customers,
                 customers_noise: total.customers_noise.hypot(residents.customers_noise),
+                variance: total.variance + residents.variance,
                 ..*total
             })
         });
         let mut rest =
             if is_complete { Rest::NOBODY } else { Rest::of(&mut homes, false, total.as_ref())? };
+        // Residents who were clipped away are not among the hidden visitors.
+        rest.customers = (rest.customers - residents.map_or(0.0, |own| own.shortfall)).max(0.0);
         let density = |home: &Estimate| {
             home.support.number / float(pools.get(&home.labels[0]).map_or(1, Vec::len).max(1))
         };
@@ -367,9 +370,8 @@ impl Catchment<'_> {
             if part > 0.0 {
                 partly_below += if part < 1.0 { part * percent } else { 0.0 };
                 partly_above += (1.0 - part) * percent;
-                let mut share = home.clone().times(part);
-                share.support.customers *= part;
-                inside.push(share);
+                // For the guard, all of a pool's people are inside: nobody knows that any of them lives outside.
+                inside.push(home.clone().times(part));
             }
         }
         let unlisted =

@@ -185,10 +185,14 @@ impl<'published> Estimator<'published> {
     ) -> Estimate {
         let quantity = self.model.estimate(origin, &cell);
         let weight = cell.weight.unwrap_or(1.0);
-        let mut support = Support { floor: origin.release.floor.into(), ..Support::default() };
+        let floor = f64::from(origin.release.floor);
+        let mut support = Support { floor, ..Support::default() };
         if let Some(people) = cell.people {
-            (support.customers, support.customers_noise) =
-                (people.value / weight, (people.value - people.lo) / weight);
+            let table = origin.release.marginals.iter().find(|table| table.name == origin.table);
+            let sigma = table.map_or(0.0, |table| table.sigma);
+            support = Support::of_customers(people.times(weight.recip()), sigma, floor);
+            // Weights are published to a thousandth, both for a part and for its whole.
+            support.shortfall += cell.weight.map_or(0.0, |_| 0.001 / weight * support.customers);
         }
         if let Some(measured) = cell.measured {
             (support.number, support.number_noise) =

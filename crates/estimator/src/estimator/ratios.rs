@@ -71,7 +71,7 @@ impl<'published> Estimator<'published> {
             let reach = groups.apply(&answer, Unit::Percent, Estimate::percent_of);
             answer.estimates = subjects.apply(&answer, Unit::Percent, Estimate::percent_of);
             answer.estimates = groups.apply(&answer, Unit::Index, |share, group| {
-                share.over(&group.over(everybody, Unit::Percent), Unit::Index)
+                share.over(&group.percent_of(everybody), Unit::Index)
             });
             // An index would tell a reach that is withheld.
             for (index, reach) in answer

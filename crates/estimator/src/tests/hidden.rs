@@ -96,15 +96,32 @@ fn a_share_is_withheld_if_the_rest_may_be_fewer_than_the_floor() {
         Operator::of([release.with(&[site, (D::GenderPlus, &["F+", "M+"])], &[], women)])
     };
     let of_site = Request::new(&REACH).only(D::Site, ["bbc.co.uk"]);
-    // The noise of both is 85, so 9,865 leave just 50.
+    // The noise of both has σ = 43.3, and exceeds 6.44 σ = 279 once in 10⁹ times. So 9,671 leave just 50.
     let reach = |audience| with_audience(audience).one(&of_site).state;
-    assert_eq!([reach(9_860.0), reach(9_870.0)], [State::Published, State::Withheld]);
+    assert_eq!([reach(9_670.0), reach(9_675.0)], [State::Published, State::Withheld]);
     let genders = with_audience(5_000.0)
         .all(&of_site.clone().of(&AUDIENCE).by(D::Gender).in_form(Form::Share));
     assert!(
         genders.iter().all(|share| share.figure().is_none()),
         "nearly all are women: {genders:?}"
     );
+}
+
+#[test]
+fn a_rest_that_noise_explains_gives_no_share_and_no_index() {
+    // All but 200 use the site. That is more than the floor and both intervals, and less than the guard's margin.
+    let (site, ages) = ((D::Site, &["bbc.co.uk"][..]), (D::AgeBand, &["18-24", "25-34"][..]));
+    let release = Release::new("web_audience", "2026-10", "1-7")
+        .with(&[], &[], |_| 20_000.0)
+        .with(&[ages], &[], |_| 10_000.0)
+        .with(&[site], &[], |_| 14_800.0)
+        .with(&[site, ages], &[], |row| if row[1] == "18-24" { 9_800.0 } else { 5_000.0 });
+    let operator = Operator::of([release]);
+    let by_age = Request::new(&REACH).only(D::Site, ["bbc.co.uk"]).by(D::AgeBand);
+    for request in [by_age.clone(), by_age.of(&AUDIENCE).in_form(Form::Index)] {
+        let states: Vec<State> = operator.all(&request).iter().map(|it| it.state).collect();
+        assert_eq!(states, [State::Withheld, State::Published]);
+    }
 }
 
 #[test]

@@ -4,7 +4,7 @@
 //! the guard of privacy model §4. Definitions: products §4.
 
 use privacy::consistency::Reliability;
-use privacy::derived;
+use publication::share_guard::NoisyCount;
 use publication::{Estimate, Ratio, Shares};
 
 use crate::release::{Released, Table};
@@ -76,11 +76,13 @@ fn find(released: &Released, wanted: impl Fn(&Family, &Marginal) -> bool) -> Opt
 
 /// Whether the guard allows the share of a part in a total, judged by their released values; `None` when it does not.
 fn may_be_said((part, cell): (&Table, u64), (whole, of): (&Table, u64)) -> Option<()> {
-    let (y_part, y_whole) = (part.people(cell)?, whole.people(of)?);
-    let gates = [whole.mechanism.gate(of), part.mechanism.gate(cell)];
-    let margin = derived::margin(gates[0].variance, gates[1].variance);
-    let y_part = y_part + part.mechanism.cut();
-    derived::share_allowed(y_whole, y_part, gates[0].floor, margin).then_some(())
+    let drawn = |table: &Table, cell: u64, people: u64| {
+        let people = u32::try_from(people).ok()?;
+        Some(NoisyCount::new(people.into(), table.mechanism.gate(cell).variance.to_f64()))
+    };
+    let floor = whole.mechanism.gate(of).floor.people();
+    let part = drawn(part, cell, part.people(cell)? + part.mechanism.cut())?;
+    part.leaves_floor_of(drawn(whole, of, whole.people(of)?)?, floor.into()).then_some(())
 }
 
 /// The people of the total as they are printed, and the share of the part; their errors are taken to be independent.

@@ -23,8 +23,10 @@ fn manifest(snapshot: &str, files: &Value) -> Manifest {
 }
 
 fn draw_figures(row: &mut Row, random: &mut fastrand::Rng) {
+    // A place beside itself has all of its people, and so more than any pair: the guard of shares asks for that.
+    let is_whole = row.labels.windows(2).any(|pair| pair[0] == pair[1] && pair[0].as_str() != ALL);
     let mut figure = || {
-        let value = random.i64(1_000..9_000);
+        let value = random.i64(1_000..9_000) + if is_whole { 10_000 } else { 0 };
         Some(Estimate { value, lo: value - 10, hi: value + 10, near_threshold: false })
     };
     row.people = figure();

@@ -7,7 +7,7 @@ use publication::dimension::Dimension;
 use publication::dimension::lists::NamedList;
 use publication::{Metric, Metrics, Ratio, Row};
 
-use super::{BASE, Source, share};
+use super::{BASE, Source};
 
 const PEOPLE: &str = "people";
 
@@ -33,9 +33,9 @@ pub(super) fn add(source: &Source<'_>, out: &mut Metrics) {
     for (list, cells) in named.all().iter().zip(named.combinations()) {
         let own =
             Combinations { list, rows: rows.get(cells).unwrap_or_default(), hidden_most, base };
-        own.of_members(out);
+        own.of_members(source, out);
         for (member, other) in (0..list.members.len()).flat_map(|it| own.pairs(it)) {
-            own.of_pair(member, other, out);
+            own.of_pair(source, member, other, out);
         }
     }
 }
@@ -65,8 +65,11 @@ impl Combinations<'_> {
     }
 
     /// The metrics of the whole list, and of each member in it.
-    fn of_members(&self, out: &mut Metrics) {
-        let reach = |(people, is_partial): Figure| (share(people, self.base), is_partial);
+    fn of_members(&self, source: &Source<'_>, out: &mut Metrics) {
+        let level = self.rows.first().map_or("", |it| it.level.as_str());
+        let reach = |(people, is_partial): Figure| {
+            (source.share_of_people(level, people, self.base), is_partial)
+        };
         let all = self.people(|_| true);
         out.push(self.metric("net_reach", &[], all, PEOPLE));
         out.push(self.metric("reach", &[], reach(all), BASE));
@@ -87,7 +90,7 @@ impl Combinations<'_> {
     }
 
     /// The metrics of a member with another one.
-    fn of_pair(&self, member: usize, other: usize, out: &mut Metrics) {
+    fn of_pair(&self, source: &Source<'_>, member: usize, other: usize, out: &mut Metrics) {
         let (first, second) = (1_usize << member, 1_usize << other);
         let pair = first | second;
         let [both, only, added] =
@@ -95,6 +98,9 @@ impl Combinations<'_> {
         // Both need people in the rest, so neither says what everybody in an audience does.
         let of_member = both.0.zip(only.0).and_then(|it| Ratio::share(it.0, it.1));
         let index = || {
+            // With the share above, the index gives away the other member's reach.
+            let level = self.rows.first()?.level.as_str();
+            source.share_of_people(level, self.people(|it| it & second != 0).0, self.base)?;
             Ratio::of([both.0?, only.0?, added.0?, self.base?], |[both, only, added, base]| {
                 100.0 * (both / (both + only)) / ((both + added) / base)
             })

@@ -14,7 +14,7 @@ use publication::dimension::bands::{DWELL, STAYERS, VISIT_FREQUENCIES};
 use publication::pools::is_pool;
 use publication::{Measure, Metric, Metrics, Ratio, Row, View};
 
-use super::{Source, per_person, quotient, share};
+use super::{Source, per_person, quotient};
 use planning::plan::{Family, Marginal, PrivatePlan};
 
 /// 24 hours: a stay is cut at midnight.
@@ -390,12 +390,15 @@ fn penetration(table: &Table<'_>, out: &mut Metrics) {
     });
 }
 
-/// Each published ring has passed the guard beside its district.
 fn rings_of_total(table: &Table<'_>, out: &mut Metrics) {
     let totals = table.source.published(&[Dimension::PresentIn]);
     let totals: BTreeMap<&str, Ratio> = totals.map(|it| (it.0[0], it.2)).collect();
     table.each(out, ("catchment_share", "people with a stay in the place"), |(labels, row)| {
-        share(row.people.map(Ratio::from), totals.get(labels[0]).copied())
+        table.source.share_of_people(
+            table.name,
+            row.people.map(Ratio::from),
+            totals.get(labels[0]).copied(),
+        )
     });
 }
 
@@ -425,7 +428,6 @@ fn of_service(table: &Table<'_>, out: &mut Metrics) {
     }
 }
 
-/// The pairs have passed their guard (`release/pairs.rs`).
 fn cross_visits(table: &Table<'_>, out: &mut Metrics) {
     let own = table.rows.iter().filter(|it| it.0.first() == it.0.last());
     let all: BTreeMap<&str, Ratio> =
@@ -435,7 +437,11 @@ fn cross_visits(table: &Table<'_>, out: &mut Metrics) {
         ("cross_visit_share", "people with a stay in the first place"),
         |(labels, row)| {
             let both = row.people.filter(|_| labels.first() != labels.last());
-            share(both.map(Ratio::from), all.get(labels.first()?).copied())
+            table.source.share_of_people(
+                table.name,
+                both.map(Ratio::from),
+                all.get(labels.first()?).copied(),
+            )
         },
     );
 }

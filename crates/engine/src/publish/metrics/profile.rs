@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use publication::dimension::Dimension;
 use publication::{ANY, Metrics, Ratio};
 
-use super::{BASE, Source, share};
+use super::{BASE, Source};
 use planning::plan::PrivatePlan;
 
 /// The denominator of place by web.
@@ -28,12 +28,16 @@ pub(super) fn of_lists(source: &Source<'_>, out: &mut Metrics) {
             let (audience, all) = (audiences.get(labels[0]).copied(), audiences.get(ANY).copied());
             let index = match labels[0] {
                 ANY => Some(Ratio::exact(100.0)),
-                _ => index([Some(people), audience, groups.get(&labels[1..]).copied(), all]),
+                _ => index(
+                    source,
+                    &row.level,
+                    [Some(people), audience, groups.get(&labels[1..]).copied(), all],
+                ),
             };
             out.push(source.metric(
                 "composition",
                 row,
-                share(Some(people), audience),
+                source.share_of_people(&row.level, Some(people), audience),
                 "its audience",
             ));
             out.push(source.metric("index", row, index, BASE));
@@ -51,22 +55,27 @@ pub(super) fn of_places(source: &Source<'_>, out: &mut Metrics) {
             let [of_place, of_site, all] =
                 [[place, ANY], [ANY, site], [ANY, ANY]].map(|it| totals.get(&it[..]).copied());
             let people = Some(people);
+            let share = |whole| source.share_of_people(&row.level, people, whole);
             let mut add = |name, value, base| out.push(source.metric(name, row, value, base));
             match (place, site) {
                 (ANY, ANY) => {}
                 (ANY, _) => {
-                    add("reach", share(people, all), OF_BOTH);
+                    add("reach", share(all), OF_BOTH);
                     add("index", Some(Ratio::exact(100.0)), OF_BOTH);
                 }
-                (_, ANY) => add("composition", share(people, all), OF_BOTH),
+                (_, ANY) => add("composition", share(all), OF_BOTH),
                 _ => {
                     add(
                         "reach",
-                        share(people, of_place),
+                        share(of_place),
                         "people of the place who visited any listed site",
                     );
-                    add("composition", share(people, of_site), "its audience with a stay anywhere");
-                    add("index", index([people, of_place, of_site, all]), OF_BOTH);
+                    add("composition", share(of_site), "its audience with a stay anywhere");
+                    add(
+                        "index",
+                        index(source, &row.level, [people, of_place, of_site, all]),
+                        OF_BOTH,
+                    );
                 }
             }
         }
@@ -74,7 +83,14 @@ pub(super) fn of_places(source: &Source<'_>, out: &mut Metrics) {
 }
 
 /// 100 times the people of a cell over those that it would have if its row and its column were independent.
-fn index([cell, row, column, all]: [Option<Ratio>; 4]) -> Option<Ratio> {
+fn index(
+    source: &Source<'_>,
+    level: &str,
+    [cell, row, column, all]: [Option<Ratio>; 4],
+) -> Option<Ratio> {
+    // An index is either share of its cell over a printed share, and so would give a withheld one away.
+    source.share_of_people(level, cell, row)?;
+    source.share_of_people(level, cell, column)?;
     Ratio::of([cell?, row?, column?, all?], |[cell, row, column, all]| {
         100.0 * (cell / row) / (column / all)
     })

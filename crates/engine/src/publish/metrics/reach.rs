@@ -6,13 +6,18 @@ use publication::dimension::Dimension::{Day, List, Span, VisitsAtLeast};
 use publication::dimension::lists::SPANS;
 use publication::{ANY, Measure, Metric, Metrics, Ratio};
 
-use super::{BASE, Source, grp, per_person, share};
+use super::{BASE, Source, grp, per_person};
 
 pub(super) fn add(source: &Source<'_>, out: &mut Metrics) {
     let base = source.published(&[List]).find(|it| it.0 == [ANY]).map(|it| it.2);
     for keys in [&[List][..], &[List, VisitsAtLeast], &[List, Span, Day]] {
         for (_, row, people) in source.published(keys).filter(|it| it.0[0] != ANY) {
-            out.push(source.metric("reach", row, share(Some(people), base), BASE));
+            out.push(source.metric(
+                "reach",
+                row,
+                source.share_of_people(&row.level, Some(people), base),
+                BASE,
+            ));
         }
     }
     for (_, row, people) in source.published(&[List]) {

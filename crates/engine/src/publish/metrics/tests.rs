@@ -116,6 +116,22 @@ fn a_plan_has_the_published_frequency_grp_and_effective_reach() {
     check("web_reach", 2, table, &expected);
 }
 
+#[test]
+fn no_metric_is_a_share_of_nearly_everybody() {
+    // 30 people do not use the list, and 20 of the young ones.
+    let table = "level,list,age_band,people,people_lo,people_hi,status
+list,bbc,all,9970,9950,9990,A
+list,any,all,10000,9980,10020,A
+list_age,bbc,18-24,2380,2360,2400,A
+list_age,any,18-24,2400,2380,2420,A
+";
+    let manifest = released(&plan("web_overlap", "1"), vec![vec![0; 11]], 0).1;
+    let sheet = Sheet::from_csv(table.as_bytes()).unwrap();
+    let metrics = metrics(&plan("web_reach", "1-30"), &sheet, &manifest);
+    assert_eq!([find(&metrics, "reach bbc"), find(&metrics, "index bbc 18-24")], [None; 2]);
+    assert!(find(&metrics, "composition bbc 18-24").is_some());
+}
+
 /// Brandeo's composition index: 48 % of a site's audience and 24 % of the base are an index of 200.
 #[test]
 fn a_group_has_the_published_composition_and_index() {

@@ -6,7 +6,7 @@ use publication::dimension::Dimension;
 use publication::dimension::lists::MEMBERS_OF;
 use publication::{Measure, Metrics, Ratio};
 
-use super::{BASE, Source, grp, per_person, share};
+use super::{BASE, Source, grp, per_person, share_of_amount};
 
 pub(super) fn add(source: &Source<'_>, out: &mut Metrics) {
     if !source.plan.view.is_of_web() {
@@ -29,10 +29,10 @@ pub(super) fn add(source: &Source<'_>, out: &mut Metrics) {
                 (
                     minutes,
                     "share_of_time",
-                    share(sum(minutes), all_minutes),
+                    share_of_amount(sum(minutes), all_minutes),
                     "minutes at all listed sites",
                 ),
-                (daily, "daily_reach", share(sum(daily), base), BASE),
+                (daily, "daily_reach", source.share_of_people(&row.level, sum(daily), base), BASE),
                 (visits, "grp", grp(sum(visits), base), BASE),
             ];
             let measured = metrics.into_iter().filter(|it| source.measures(row, it.0));
@@ -41,7 +41,7 @@ pub(super) fn add(source: &Source<'_>, out: &mut Metrics) {
         for (labels, row, _) in source.published(&[dimension, Dimension::Daypart]) {
             if source.measures(row, Measure::Rows) {
                 let all = visits_of.get(labels[0]).copied().flatten();
-                let own = share(source.sum(row, Measure::Rows), all);
+                let own = share_of_amount(source.sum(row, Measure::Rows), all);
                 out.push(source.metric("daypart_share", row, own, "its visits at any time of day"));
             }
         }

@@ -4,14 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use privacy::Floor;
 use publication::dimension::Dimension;
+use publication::share_guard::NoisyCount;
 use publication::{Estimate, Measure, Publication, View};
 
 use crate::analyse::question::{Answered, Asked, Output};
 use crate::answer::{Placement, float, groups};
 use crate::price::Readings;
-
-/// √(2·ln 10⁹), rounded up: noise exceeds so many standard deviations with probability 10⁻⁹ at most (privacy model §4).
-const MARGIN_IN_SIGMAS: f64 = 6.44;
 
 /// How far a 95 % interval reaches to each side.
 const INTERVAL_IN_SIGMAS: f64 = 1.96;
@@ -134,7 +132,7 @@ impl<'ask> MeasuredCell<'ask> {
         let is_near_people = |sum: NoisyNumber| {
             // People and sums are clipped differently: a quarter more does not distinguish them.
             let excess = sum.value - self.people.value - self.people.value / 4;
-            float(excess) < MARGIN_IN_SIGMAS * (sum.variance + self.people.variance).sqrt()
+            !exceeds(excess, sum.variance + self.people.variance, 0.0)
         };
         !quantities.contains(&Quantity::People)
             && quantities.into_iter().filter_map(|sum| self.number(sum)).any(is_near_people)
@@ -183,8 +181,11 @@ pub fn leaves_a_quorum(
                 most_of_one = number.most_of_one.max(most_of_one);
             }
         }
-        float(rest)
-            >= f64::from(floor.people()) * float(most_of_one)
-                + MARGIN_IN_SIGMAS * f64::sqrt(variance)
+        exceeds(rest, variance, f64::from(floor.people()) * float(most_of_one))
     })
+}
+
+/// Whether a difference of cells is `least` or more, by the guard of shares. `variance` is that of all these cells.
+fn exceeds(difference: i64, variance: f64, least: f64) -> bool {
+    NoisyCount::default().leaves_floor_of(NoisyCount::new(float(difference), variance), least)
 }
