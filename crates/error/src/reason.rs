@@ -28,6 +28,8 @@ macro_rules! reasons {
 }
 
 reasons! {
+    /// `P14`: a held release was counted before the sensitive places or sites changed.
+    CountedBeforeMarking = "counted_before_marking";
     /// `Q16`: none of the question's days is loaded. It may be answered after the next load.
     NotLoaded = "not_loaded";
     /// `Q16`: days were loaded, or a zone was removed, while the question waited. It can be asked again at once.

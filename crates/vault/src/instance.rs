@@ -39,6 +39,10 @@ pub const HELD: &str = "held";
 #[doc(hidden)]
 pub const DRAFT: &str = ".draft-";
 
+/// The folder in which a paid result is kept until its own folder is written.
+#[doc(hidden)]
+pub const SEALED: &str = "sealed";
+
 /// The folder of published products.
 pub const RELEASES: &str = "releases";
 

@@ -79,7 +79,7 @@ pub mod zones;
 
 pub use copy::PersonCopy;
 #[doc(hidden)]
-pub use day_decisions::{Decided, decide_days};
+pub use day_decisions::{Decided, decide_days, declare_outage};
 #[doc(hidden)]
 pub use doubts::{LeftOut, WhyLeftOut, is_partial_by};
 pub use doubts::{is_free, is_partial};

@@ -9,11 +9,11 @@ use std::collections::BTreeMap;
 use std::path::Path;
 
 use access::Officer;
-use error::Code;
+use error::{Code, Reason};
 use ledger::disk::{Disk, Machine};
 use ledger::{Charge, History, State};
 use publication::product::Properties;
-use publication::{Period, Publication, Row, about};
+use publication::{Manifest, Period, Publication, Row, about};
 use serde::Serialize;
 
 use super::freeze::check_open;
@@ -133,13 +133,14 @@ impl Run<'_> {
     /// Publishes a held release, as an officer who approved its plan.
     ///
     /// # Errors
-    /// `I80` for an invalid reason; `P30` without the evidence that the policy requires; as [`Self::review`]; as [`ledger_error`].
+    /// `I80` for an invalid reason; `P30` without the evidence that the policy requires; `P14` when the sensitive places or
+    /// sites have changed since its count; as [`Self::review`]; as [`ledger_error`].
     pub fn publish(&self, id: &str, (officer, reason): (&Officer, &str)) -> Result<Life> {
         let reason = checked(reason)?;
         let mut ledger = self.open_ledger()?;
         check_open(self.instance, ledger.history(), "operator")?;
         let (_, own) = seen_by(ledger.history(), id, officer)?;
-        read(self.instance, &own)?;
+        self.check_not_outdated(&read(self.instance, &own)?.manifest)?;
         self.check_evidence()?;
         let step = approval((id.to_owned(), own.manifest_hash.clone()), officer, reason);
         let now = self.now();
@@ -147,6 +148,26 @@ impl Run<'_> {
         ledger.announce(own, &now).map_err(|cause| ledger_error(&cause))?;
         recover(self.instance, ledger.history())?;
         self.proven(life(ledger.history(), id)?)
+    }
+
+    /// Refuses a held release whose figures may show a place or site that is sensitive now.
+    ///
+    /// # Errors
+    /// `P14` then, or while the vault lacks a part of the list of exclusions; a fault when the vault cannot be read.
+    #[doc(hidden)]
+    pub fn check_not_outdated(&self, held: &Manifest) -> Result<()> {
+        let vault = Vault::open(self.instance)?;
+        vault.check_exclusions()?;
+        if !vault.outdates(held) {
+            return Ok(());
+        }
+        let id = &held.id;
+        let what = format!(
+            "{id} was counted before the sensitive places or sites changed, so it may show one and cannot be published"
+        );
+        Err(Error::policy(Code::P14, what).with_reason(Reason::CountedBeforeMarking).remedy(format!(
+            "run `quorate release withdraw {id}`; a new measurement leaves them out, and is charged"
+        )))
     }
 
     /// The held release that a plan waits for: one of its product, or the residents that its weighted totals need.

@@ -72,7 +72,10 @@ pub async fn review(Extension(visit): Visiting, Path(id): Path<String>) -> Answe
     let user = visit.login()?.user.clone();
     let review = visit.acting(Act::Approve, move |visit, run| {
         let officer = visit.portal.service.accounts().signed_in(&user).map_err(of_access)?;
-        let mut shown = reviewed(visit, &run.review(&id, &officer)?);
+        let review = run.review(&id, &officer)?;
+        let mut shown = reviewed(visit, &review);
+        let refusal = run.check_not_outdated(&review.publication.manifest).err();
+        shown["is_outdated"] = json!(refusal.is_some_and(|refusal| refusal.reason().is_some()));
         shown["evidence"] = super::policy::with_written(run, evidence)?;
         Ok(shown)
     });

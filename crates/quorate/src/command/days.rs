@@ -1,5 +1,6 @@
 //! `quorate days accept | mark | skip`: decides on days that are doubtful or missing.
 
+use std::ops::Range;
 use std::path::Path;
 
 use clap::{Args, Subcommand};
@@ -7,7 +8,7 @@ use error::Result;
 use vault::clock::DayRange;
 use vault::day_checks::Decision;
 use vault::instance::Instance;
-use vault::{Decided, decide_days};
+use vault::{Decided, decide_days, declare_outage};
 
 use crate::output::Output;
 
@@ -16,8 +17,8 @@ use crate::output::Output;
 pub enum Days {
     /// Count days as they are loaded. The days that directly follow them count too, if they are alike.
     Accept(Named),
-    /// Count days, and declare their silent places as an outage, which marks the figures of these places.
-    Mark(Named),
+    /// Count days of events, and declare an outage, which marks the figures of its places.
+    Mark(Marked),
     /// Leave days out of all new figures, and wait for no missing one. No row is deleted.
     Skip(Named),
 }
@@ -33,21 +34,45 @@ pub struct Named {
     class: Option<String>,
 }
 
+/// The days, places and hours of an outage.
+#[derive(Args)]
+pub struct Marked {
+    #[command(flatten)]
+    named: Named,
+    /// The districts whose masts were out of service, from your fault records; without them, outages.csv must list it.
+    #[arg(long, value_name = "DISTRICTS", value_delimiter = ',')]
+    places: Vec<String>,
+    /// The local hours of the outage on each day, such as 9..12 for 09:00 to 12:00; by default, the whole day.
+    #[arg(long, value_name = "FROM..TO", requires = "places", value_parser = hours)]
+    hours: Option<Range<u8>>,
+}
+
+fn hours(text: &str) -> std::result::Result<Range<u8>, &'static str> {
+    let parsed =
+        text.split_once("..").and_then(|(from, to)| Some(from.parse().ok()?..to.parse().ok()?));
+    parsed.ok_or("write whole hours, such as 9..12")
+}
+
 impl Days {
     pub fn run(self, folder: &Path, output: &Output) -> Result<()> {
-        let (named, decision, effect) = match self {
+        let (named, decision, effect) = match &self {
             Self::Accept(named) => (named, Decision::Accept, "counted as loaded"),
-            Self::Mark(named) => {
-                (named, Decision::Mark, "counted, with an outage in the silent places")
-            }
+            Self::Mark(marked) => (&marked.named, Decision::Mark, "counted, with an outage"),
             Self::Skip(named) => (named, Decision::Skip, "left out"),
         };
         let ranges: Vec<DayRange> =
             named.days.iter().map(|days| days.parse()).collect::<Result<_>>()?;
         let mut all = Decided::default();
         for days in ranges {
-            let Decided { events, web, missing } =
-                decide_days(&Instance::open(folder)?, days, named.class.as_deref(), decision)?;
+            let instance = Instance::open(folder)?;
+            let Decided { events, web, missing } = match &self {
+                Self::Mark(Marked { places, hours, .. })
+                    if !places.is_empty() && named.class.as_deref() != Some("web") =>
+                {
+                    declare_outage(&instance, days, places, hours.clone().unwrap_or(0..24))?
+                }
+                _ => decide_days(&instance, days, named.class.as_deref(), decision)?,
+            };
             all.events.extend(events);
             all.web.extend(web);
             all.missing.extend(missing);

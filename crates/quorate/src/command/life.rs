@@ -33,6 +33,14 @@ impl Review {
         let officer = officer(&accounts(instance)?, &self.by)?;
         let review = with_run(instance, policy, |run| run.review(&self.id, &officer))?;
         let (mut rows, own) = (review.rows(), &review.publication);
+        let refusal =
+            with_run(instance, policy, |run| Ok(run.check_not_outdated(&own.manifest).err()))?;
+        let next = match &refusal {
+            Some(refusal) => refusal.to_string(),
+            None => {
+                format!("next: quorate release publish {} --by {} --reason TEXT", self.id, self.by)
+            }
+        };
         let previous = review.previous.as_ref().map(|it| it.manifest.id.as_str());
         let methods =
             review.previous.as_ref().and_then(|it| own.manifest.method_change(&it.manifest));
@@ -42,21 +50,22 @@ impl Review {
             ));
         }
         let keys: Vec<&str> = own.sheet.keys.iter().map(|it| it.name()).collect();
-        let value = json!({ "manifest": own.manifest, "previous": previous, "method_change": methods, "keys": keys, "cells": rows });
+        let value = json!({ "manifest": own.manifest, "previous": previous, "method_change": methods, "keys": keys, "cells": rows, "refusal": refusal.as_ref().map(error::Error::what) });
         rows.sort_by_key(|it| {
             std::cmp::Reverse((it.before.map(|before| it.people.abs_diff(before)), it.people))
         });
         output.result(&value, || {
-            let which = previous.map_or_else(|| "the largest".to_owned(), |it| format!("the largest changes since {it}"));
+            let which = previous.map_or_else(
+                || "the largest".to_owned(),
+                |it| format!("the largest changes since {it}"),
+            );
             let cells: String = rows.iter().take(SHOWN).map(cell).collect();
             format!(
-                "{}\n{} of {} cells would be published; {which}:\n{cells}page: {}\nnext: quorate release publish {} --by {} --reason TEXT",
+                "{}\n{} of {} cells would be published; {which}:\n{cells}page: {}\n{next}",
                 headline(&review.life),
                 thousands(own.manifest.cells_released),
                 thousands(own.manifest.cells_measured()),
                 own.path.join("report.html").display(),
-                self.id,
-                self.by
             )
         })
     }

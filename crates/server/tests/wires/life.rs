@@ -76,6 +76,29 @@ fn parsed(came: &Came) -> Value {
 }
 
 #[test]
+fn a_held_release_is_not_published_once_a_place_in_its_own_area_is_sensitive() {
+    let (serving, officers) = governed();
+    let (instance, october) = (&serving.operator.instance, OCTOBER.parse().unwrap());
+    let run = Run { partial: true, ..serving.operator.run() };
+    let proposal = run.propose("presence", october, false).unwrap().0.of;
+    approve(&run, Proposal::Release(&proposal), &officers);
+    let held = run.product("presence", october).unwrap().publication.manifest;
+    let masts = vault::Vault::open(instance).unwrap().month_masts(october).unwrap().open;
+    let concerned_by_place_at = |latitudes: std::ops::Range<f64>| {
+        let mast = masts.masts().iter().find(|mast| latitudes.contains(&mast.lat)).unwrap();
+        ingest::sensitive::add(instance, (mast.lat, mast.lon), Some(100.0)).unwrap();
+        vault::markings::Concerned::since(instance, 0).unwrap().releases
+    };
+    // The release covers Aberdeen, and not Manchester.
+    assert_eq!(concerned_by_place_at(53.0..54.0), Vec::<String>::new());
+    run.check_not_outdated(&held).unwrap();
+    assert_eq!(concerned_by_place_at(57.0..58.0), [held.id.as_str()]);
+    let refusal = run.publish(&held.id, (&officers[0], "plausible")).unwrap_err();
+    assert_eq!(refusal.reason(), Some(error::Reason::CountedBeforeMarking));
+    assert!(!instance.releases_dir().join(&held.id).exists());
+}
+
+#[test]
 fn a_release_is_held_published_superseded_and_withdrawn_and_its_recipients_are_told() {
     let (serving, officers) = governed();
     let (instance, run) = (&serving.operator.instance, serving.operator.run());

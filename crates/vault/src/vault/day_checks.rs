@@ -27,7 +27,13 @@ pub struct DayCheck {
     pub doubt: Option<Doubt>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub decision: Option<Decision>,
+    /// What the operator declared with [`Decision::Mark`]. It is never taken from `doubt`, which follows from exact counts.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub outage: DeclaredOutage,
 }
+
+/// By the code of a district, a bit for each local hour in which its masts were out of service.
+pub type DeclaredOutage = BTreeMap<String, u32>;
 
 /// What a day was held against.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -83,7 +89,7 @@ pub enum Doubt {
 pub enum Decision {
     /// It counts as it is.
     Accept,
-    /// It counts, and its silent places are declared as an outage.
+    /// It counts, with an outage that the operator declared or listed.
     Mark,
     /// It is left out of everything.
     Skip,

@@ -1,14 +1,18 @@
 //! Records what the operator chooses for days that are doubtful or missing. No row changes, so each choice can be undone.
 
+use std::ops::Range;
+
 use error::{Code, Error, Result};
-use jiff::ToSpan;
 use jiff::civil::Date;
+use jiff::{Timestamp, ToSpan};
 use publication::Period;
+use reference::Level;
 use serde::Serialize;
 
-use super::day_checks::{Decision, Doubt};
+use super::day_checks::{Decision, DeclaredOutage};
 use super::doubts::CLASSES;
 use super::lock::VaultLock;
+use super::outages::Outage;
 use super::{Vault, spans};
 use crate::clock::DayRange;
 use crate::instance::{Instance, add_skip_days};
@@ -37,6 +41,45 @@ pub fn decide_days(
     class: Option<&str>,
     decision: Decision,
 ) -> Result<Decided> {
+    decide(instance, days, class, decision, &DeclaredOutage::new())
+}
+
+/// Counts some days of events, and declares that the masts of `districts` were out of service in these local `hours` of each.
+///
+/// # Errors
+/// `I52` for an unknown district, or hours outside a day; as [`decide_days`].
+#[doc(hidden)]
+pub fn declare_outage(
+    instance: &Instance,
+    days: DayRange,
+    districts: &[String],
+    hours: Range<u8>,
+) -> Result<Decided> {
+    if hours.is_empty() || hours.end > 24 {
+        return Err(Error::input(Code::I52, "the hours of the outage are not within one day")
+            .remedy(
+                "write them as 9..12, for 09:00 to 12:00; mark the next day in a second command",
+            ));
+    }
+    let geography = Vault::open(instance)?.geography()?;
+    let is_unknown = |code: &&String| geography.position(Level::District, code).is_none();
+    if let Some(unknown) = districts.iter().find(is_unknown) {
+        let word = geography.word(Level::District);
+        return Err(Error::input(Code::I52, format!("there is no {word} `{unknown}`"))
+            .remedy("name the places by their codes, with commas between them"));
+    }
+    let bits: u32 = hours.map(|hour| 1 << hour).sum();
+    let outage = districts.iter().map(|code| (code.clone(), bits)).collect();
+    decide(instance, days, Some("events"), Decision::Mark, &outage)
+}
+
+fn decide(
+    instance: &Instance,
+    days: DayRange,
+    class: Option<&str>,
+    decision: Decision,
+    outage: &DeclaredOutage,
+) -> Result<Decided> {
     if (days.last - days.first).get_days() >= DAYS_MAX {
         return Err(Error::input(Code::I52, "the range of days is longer than a year")
             .remedy("name fewer days"));
@@ -47,14 +90,22 @@ pub fn decide_days(
         (vault.manifest.clone(), Vec::new(), Vec::new(), Vec::new());
     for day in days.first.series(1.day()).take_while(|day| *day <= days.last) {
         for class in class.map_or_else(|| vault.classes_meant(day, decision), |class| vec![class]) {
-            let doubt = vault.check_of(class, day).and_then(|check| check.doubt.as_ref());
             if !vault.is_sealed(class, day) {
                 missing.extend((decision == Decision::Skip).then_some(day));
-            } else if decision != Decision::Mark
-                || class == "events" && matches!(doubt, Some(Doubt::Places(_)))
-            {
+            } else if decision != Decision::Mark || class == "events" {
+                if decision == Decision::Mark && outage.is_empty() {
+                    vault.check_has_outage(day)?;
+                }
                 let lists = manifest.lists.entry(Period::of(day).to_string()).or_default();
-                lists.of_class_mut(class).checks.entry(day).or_default().decision = Some(decision);
+                let check = lists.of_class_mut(class).checks.entry(day).or_default();
+                // Marks add up, since places fail at different hours. Any other decision takes them back.
+                if check.decision != Some(Decision::Mark) || decision != Decision::Mark {
+                    check.outage.clear();
+                }
+                for (district, hours) in outage {
+                    *check.outage.entry(district.clone()).or_default() |= hours;
+                }
+                check.decision = Some(decision);
                 if class == "web" { &mut web } else { &mut events }.push(day);
             }
         }
@@ -62,7 +113,7 @@ pub fn decide_days(
     missing.dedup();
     if events.is_empty() && web.is_empty() && missing.is_empty() {
         let what = if decision == Decision::Mark {
-            "none of these days has silent places"
+            "none of these days has loaded events"
         } else {
             "none of these days is loaded"
         };
@@ -81,6 +132,26 @@ pub fn decide_days(
 }
 
 impl Vault {
+    /// Refuses a day of which the operator has neither listed nor declared an outage.
+    fn check_has_outage(&self, day: Date) -> Result<()> {
+        let date_of = |time: i64| {
+            Timestamp::from_millisecond(time).ok().map(|time| self.zone.to_datetime(time).date())
+        };
+        let touches_day = |outage: &Outage| {
+            date_of(outage.start) <= Some(day)
+                && outage.end.is_none_or(|end| end > outage.start && date_of(end - 1) >= Some(day))
+        };
+        if self.marked_places(day).is_some_and(|places| !places.is_empty())
+            || self.outages()?.iter().any(touches_day)
+        {
+            return Ok(());
+        }
+        Err(Error::input(Code::I52, format!("no outage is listed for {day}")).remedy(format!(
+            "name it from your network's fault records: `quorate days mark {day} --places DISTRICTS --hours 9..12`, or load \
+             outages.csv first. It is not taken from the events, where one person could change it"
+        )))
+    }
+
     fn classes_meant(&self, day: Date, decision: Decision) -> Vec<&'static str> {
         let is_delivered = |class: &str| {
             self.manifest.periods.values().any(|record| !record.days_of_class(class).is_empty())

@@ -120,12 +120,8 @@ impl Vault {
     #[doc(hidden)]
     #[must_use]
     pub fn marked_places(&self, day: Date) -> Option<&BTreeMap<String, u32>> {
-        match self.check_of("events", day)? {
-            DayCheck {
-                decision: Some(Decision::Mark), doubt: Some(Doubt::Places(places)), ..
-            } => Some(places),
-            _ => None,
-        }
+        let check = self.check_of("events", day)?;
+        (check.decision == Some(Decision::Mark)).then_some(&check.outage)
     }
 
     /// The files that came for sealed days and are not dealt with, each with its class.

@@ -131,7 +131,7 @@ impl ExclusionList {
             places.map_or(Ok(Vec::new()), |stored| facts::read(&vault.staged(&batch, stored)?))?;
         self.entries.sites.clone_from(&manifest.exclusions.sites);
         self.entries.forget_ended_months(vault, manifest);
-        manifest.number_markings_since(&vault.manifest);
+        vault.number_markings(&batch, manifest)?;
 
         let awaits_officer = self.awaits_officer;
         let stored = self.stored.clone().unwrap_or_default();

@@ -20,7 +20,7 @@ use serde::{Deserialize, Serialize};
 use super::list_history::ListHistory;
 #[doc(hidden)]
 pub use applied::AppliedExclusions;
-pub(crate) use applied::Edition;
+pub(crate) use applied::{AreaMarkings, Edition};
 use error::{Error, Result, io_error};
 
 /// The layout that this version reads and writes.

@@ -1,7 +1,8 @@
 //! What a change of the sensitive places or sites, a *marking*, means for stored rows and for earlier figures.
 //!
 //! Markings are numbered, and each release and answer records how many there were when it was counted. One that is older
-//! than a marking stays as it was published, but answers no new question. Proof: exclusions.md.
+//! than a marking stays as it was published, but answers no new question. A marking of places concerns only the
+//! releases that cover one of its areas: a clinic in Aberdeen changes nothing in Luton. Proof: exclusions.md.
 
 use std::collections::BTreeSet;
 
@@ -9,36 +10,107 @@ use error::Result;
 use ledger::State;
 use publication::dimension::Dimension;
 use publication::{Period, Row, Sheet, View};
-use reference::{SiteList, domains_of, revealing_sites};
+use reference::{Atlas, Geography, SensitivePlace, SiteList, domains_of, revealing_sites};
 use serde::Serialize;
 
-use super::Vault;
+use super::batch::Batch;
+use super::closures::MonthMasts;
 use super::home_source::HomeSource;
-use super::manifest::Manifest;
+use super::manifest::{AreaMarkings, Manifest};
+use super::{Vault, facts};
 use crate::books::read_ledger;
 use crate::instance::Instance;
 
 /// A sentence names up to so many releases.
 const NAMED_MAX: usize = 40;
 
-impl Manifest {
-    /// Gives the next number to a change of the places or sites since `before`.
-    pub(super) fn number_markings_since(&mut self, before: &Self) {
-        // Nothing was counted before the first load.
-        if before.periods.is_empty() {
-            return;
-        }
-        let next = before.exclusions.markings() + 1;
-        if self.sensitive != before.sensitive {
-            self.exclusions.places_marked = next;
-        }
-        if self.exclusions.sites != before.exclusions.sites {
-            self.exclusions.sites_marked = next;
-        }
-    }
-}
-
 impl Vault {
+    /// Gives the next number to the changes of sensitive places and sites between this vault and the manifest of a batch.
+    pub(super) fn number_markings(&self, batch: &Batch, after: &mut Manifest) -> Result<()> {
+        // Nothing was counted before the first load.
+        if self.manifest.periods.is_empty() {
+            return Ok(());
+        }
+        let next = self.manifest.exclusions.markings() + 1;
+        if after.exclusions.sites != self.manifest.exclusions.sites {
+            after.exclusions.sites_marked = next;
+        }
+        let of_masts = self.districts_of_changed_masts(batch, after)?;
+        let places = self.changed_places(batch, after)?;
+        if of_masts.is_empty() && places.is_empty() {
+            return Ok(());
+        }
+        let geography = self.geography()?;
+        let (atlas, marked) = (Atlas::new(&geography), &mut after.exclusions.areas_marked);
+        for area in of_masts.into_iter().filter_map(|district| area_of(&geography, district)) {
+            marked.insert(area, AreaMarkings { of_masts: next, any: next });
+        }
+        for place in places {
+            let sector = atlas.position(place.latitude, place.longitude);
+            let sector = sector.and_then(|sector| geography.sectors.get(sector));
+            if let Some(area) = sector.and_then(|sector| area_of(&geography, sector.district)) {
+                marked.entry(area).or_default().any = next;
+            }
+        }
+        Ok(())
+    }
+
+    /// The places that a batch lists or removes.
+    fn changed_places(&self, batch: &Batch, after: &Manifest) -> Result<Vec<SensitivePlace>> {
+        if after.sensitive == self.manifest.sensitive {
+            return Ok(Vec::new());
+        }
+        let before = self.sensitive_places()?;
+        let now: Vec<SensitivePlace> = match &after.sensitive {
+            Some(stored) => facts::read(&self.staged(batch, stored)?)?,
+            None => Vec::new(),
+        };
+        let is_changed = |place: &&SensitivePlace| before.contains(place) != now.contains(place);
+        Ok(before.iter().chain(&now).filter(is_changed).copied().collect())
+    }
+
+    /// The districts that are served by a mast which a batch shuts or opens, by a new place or by new cells or maps.
+    fn districts_of_changed_masts(&self, batch: &Batch, after: &Manifest) -> Result<BTreeSet<u16>> {
+        let mut districts = BTreeSet::new();
+        if after.sensitive.is_none() && self.manifest.sensitive.is_none() {
+            return Ok(districts);
+        }
+        for (month, record) in &self.manifest.periods {
+            let masts = after.periods.get(month).and_then(|record| record.masts.as_ref());
+            let Some(masts) = masts.filter(|masts| record.masts.as_ref() != Some(*masts)) else {
+                continue;
+            };
+            let before = self.month_masts(month.parse()?)?;
+            let now = MonthMasts::read(Some(&self.staged(batch, masts)?))?;
+            for (mast, closure) in before.closures.iter().chain(&now.closures) {
+                // A new mast has no stored row, so no count had its people.
+                let Some(open) = before.open.mast(*mast) else { continue };
+                if before.is_shut(*mast) != now.is_shut(*mast) {
+                    let geography = self.geography()?;
+                    let served =
+                        open.sectors().filter_map(|(sector, _)| geography.sectors.get(sector));
+                    districts.extend(served.map(|sector| sector.district));
+                    districts.extend(&closure.districts);
+                }
+            }
+        }
+        Ok(districts)
+    }
+
+    /// The number of the last marking of places that can change the figures of a release.
+    fn last_marking_of_places(&self, counted: &publication::Manifest) -> u32 {
+        let applied = &self.manifest.exclusions;
+        // Once the masts of a month are purged, nobody knows whether a place would have shut one.
+        let month = self.manifest.periods.get(&counted.period);
+        let has_masts = month.is_some_and(|month| month.masts.is_some());
+        let covered = applied
+            .areas_marked
+            .iter()
+            .filter(|(area, _)| counted.coverage.is_empty() || counted.coverage.contains(area));
+        let numbers = covered.map(|(_, last)| if has_masts { last.of_masts } else { last.any });
+        numbers.fold(applied.places_marked, u32::max)
+    }
+
     /// Tells whether a domain is sensitive by this program's own rule, in the operator's country.
     fn built_in_rule(&self) -> impl Fn(&str) -> bool {
         let (packed, revealing) =
@@ -106,8 +178,15 @@ impl Vault {
         let month = self.manifest.periods.get(&counted.period);
         reads_events |= month.is_some_and(|month| HomeSource::of(month).is_of_nights());
         reads_events |= counted.days_of_night_homes().is_some();
-        reads_events && applied.places_marked > known || reads_web && applied.sites_marked > known
+        reads_events && self.last_marking_of_places(counted) > known
+            || reads_web && applied.sites_marked > known
     }
+}
+
+/// The code of the area of a district.
+fn area_of(geography: &Geography, district: u16) -> Option<String> {
+    let area = geography.districts.get(usize::from(district))?.area;
+    Some(geography.areas.get(usize::from(area))?.code.clone())
 }
 
 /// Whether any of these rows has a figure under the name of a withheld site, its brand or its owner.

@@ -315,7 +315,7 @@ fn a_month_waits_for_one_decision_and_shows_only_what_was_decided() {
         let [matter] = site.loads(&records).status.unwrap().waiting.try_into().unwrap();
         assert!(
             matter.what.contains("BL1 from 09:00 to 18:00")
-                && matter.remedy.contains("`quorate days mark 2026-09-30`"),
+                && matter.remedy.contains("`quorate days mark 2026-09-30 --places DISTRICTS"),
             "{matter:?}"
         );
         let release = || {
@@ -324,13 +324,21 @@ fn a_month_waits_for_one_decision_and_shows_only_what_was_decided() {
             })
         };
         assert_eq!((release().err().unwrap().code(), site.charges()), (Code::I53, 0));
-        site.decides(decision);
+        if is_marked {
+            // The events lack nine hours, and only the five that the operator names are marked.
+            let day = || SPOILED.to_string().parse().unwrap();
+            let unnamed = vault::decide_days(&site.instance(), day(), None, decision);
+            assert_eq!(unnamed.unwrap_err().code(), Code::I52);
+            vault::declare_outage(&site.instance(), day(), &["BL1".to_owned()], 9..14).unwrap();
+        } else {
+            site.decides(decision);
+        }
         assert_eq!((site.night_after(DAYS[3]).exit_code, site.charges()), (0, 1));
         let published = release().unwrap();
         assert_eq!(published.manifest.days_loaded, Some(days));
         let marked: Vec<_> =
             published.sheet.rows.iter().filter(|row| published.sheet.outage(row) > 0.0).collect();
-        assert_eq!(marked.len(), 9 * usize::from(is_marked));
+        assert_eq!(marked.len(), 5 * usize::from(is_marked));
         assert!(marked.iter().all(|row| row.labels.iter().any(|label| *label == *"BL1")));
     }
 }

@@ -30,9 +30,9 @@ pub struct AppliedExclusions {
     /// By month, the marked sites whose records a load has dropped. Their audiences would be too low, so they stay out
     /// of that month even if the mark is lifted.
     pub sites_with_gaps: BTreeMap<String, BTreeSet<String>>,
-    /// The number of the last marking that changed the sensitive places (`markings.rs`).
+    /// The number of the last marking of places that concerns every area: formats up to 8 did not record where one was.
     pub(crate) places_marked: u32,
-    /// The same of the sensitive sites.
+    /// The number of the last marking that changed the sensitive sites (`markings.rs`).
     pub(crate) sites_marked: u32,
     /// The mass changes that the list has.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -44,13 +44,27 @@ pub struct AppliedExclusions {
     /// objectors in files got none.
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub months_of_format_8: BTreeSet<String>,
+    /// The last markings of places, by the code of each area that they concern.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub(crate) areas_marked: BTreeMap<String, AreaMarkings>,
+}
+
+/// The numbers of the last markings that concern an area.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct AreaMarkings {
+    /// A mast that serves it was shut or opened.
+    pub of_masts: u32,
+    /// That, or a place in it was listed or removed.
+    pub any: u32,
 }
 
 impl AppliedExclusions {
     /// How many markings there were.
     #[must_use]
     pub fn markings(&self) -> u32 {
-        self.places_marked.max(self.sites_marked)
+        let of_areas = self.areas_marked.values().map(|area| area.any);
+        of_areas.fold(self.places_marked.max(self.sites_marked), u32::max)
     }
 
     pub(super) fn is_unused(&self) -> bool {
