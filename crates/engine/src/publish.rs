@@ -10,6 +10,7 @@ pub mod corrections;
 mod csvw;
 mod explorer;
 mod extension;
+mod files;
 mod finest;
 mod folder;
 mod metrics;
@@ -23,6 +24,7 @@ mod tables;
 mod weights;
 
 pub(crate) use extension::repeat;
+pub(crate) use files::Files;
 pub use folder::{Draft, read, read_manifest, recover};
 pub(crate) use folder::{finish, read_shown};
 pub use measurement::tabulate::{manifest, sheet};

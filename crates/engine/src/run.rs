@@ -1,7 +1,7 @@
 //! Runs the release of a product, or the answer of a question: plan → check → count → charge → draw → write → publish.
 //!
 //! A release that exists already for the same plan is returned as it is, at no cost. Nothing is
-//! charged before the folder can be written and the count is done; nothing is drawn before the
+//! charged before space for its result is reserved and the count is done; nothing is drawn before the
 //! charge is durable. Only a plan with coarse totals or a calibration is counted a second time, after its charge.
 
 mod allocation;
@@ -35,6 +35,7 @@ mod recovery;
 mod release;
 mod reuse;
 mod round;
+mod sealed_result;
 mod series;
 mod standing;
 mod top_up;

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use error::Result;
 use ledger::{Charge, History, Publication, Record, State};
 use publication::Manifest;
-use vault::instance::{DRAFT, Instance};
+use vault::instance::{DRAFT, Instance, SEALED};
 use vault::own_zones::AddedZone;
 
 use crate::product;
@@ -24,12 +24,20 @@ pub fn is_own(charge: &Charge, release: &str) -> bool {
 /// What was withdrawn or lost counts too, because somebody may have read it.
 ///
 /// # Errors
-/// A fault when an answer since the zone was added is lost, or differs from what was published.
+/// A fault when an answer since the zone was added is lost, or differs from what was published; `P40` while a paid result
+/// waits for its folder, since that may have the zone.
 pub fn measurement_of(
     instance: &Instance,
     history: &History,
     added: &AddedZone,
 ) -> Result<Option<String>> {
+    if instance.root.join(SEALED).exists() {
+        return Err(error::Error::policy(
+            error::Code::P40,
+            "a paid result still lacks its folder, and may have this zone",
+        )
+        .remedy("free some disk space, let `quorate run` publish it, and try again"));
+    }
     let written = history.entries().iter().filter_map(|it| match &it.record {
         Record::Publication(of) | Record::Hold(of) => Some((&of.charge, of)),
         _ => None,

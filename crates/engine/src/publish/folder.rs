@@ -10,13 +10,9 @@ use jiff::Timestamp;
 use ledger::disk::{Disk, durable_folder};
 use ledger::{History, State};
 use publication::dimension::Codes;
-use publication::grid::{Grid, LabelFilter};
-use publication::pools::ReleasePools;
 use publication::{HIDDEN, MISSING, Manifest, Publication, Sheet, Weighted};
 
-use super::csvw;
-use super::finest;
-use super::parquet;
+use super::Files;
 use error::{Error, Result, io_error};
 use vault::instance::HELD;
 
@@ -28,8 +24,7 @@ pub struct Draft<'disk> {
 }
 
 impl<'disk> Draft<'disk> {
-    /// Starts a folder below `releases`, and reserves the given number of bytes; called before anything is counted or
-    /// charged, so that a folder that cannot be written costs nothing.
+    /// Starts a folder below `releases`, and reserves the given number of bytes.
     ///
     /// # Errors
     /// A fault when the folder cannot be written, or the disk is full.
@@ -60,50 +55,14 @@ impl<'disk> Draft<'disk> {
         Ok(Self { path, ..self })
     }
 
-    /// Where its files are until it is published.
-    pub(crate) fn path(&self) -> &Path {
-        &self.path
-    }
-
     /// Writes the data files and notes their digests in `manifest`.
     ///
     /// # Errors
     /// A fault when one cannot be written.
     pub fn write_data(&self, sheet: &Sheet, codes: &Codes, manifest: &mut Manifest) -> Result<()> {
-        self.write_cells(sheet, None, codes, manifest)
-    }
-
-    /// The same, with the grid of a sheet that lacks its hidden cells.
-    pub(crate) fn write_cells(
-        &self,
-        sheet: &Sheet,
-        grid: Option<&Grid>,
-        codes: &Codes,
-        manifest: &mut Manifest,
-    ) -> Result<()> {
-        manifest.levels = codes.levels().by_role();
-        let metadata = serde_json::to_vec_pretty(&csvw::metadata(sheet, manifest))
-            .map_err(|cause| Error::fault_from(Code::F20, cause))?;
-        // In parallel: with a long code list each takes seconds.
-        let (table, columns) = std::thread::scope(|scope| {
-            let columns = scope.spawn(|| parquet::bytes(sheet, codes.levels()));
-            (sheet.to_csv(), columns.join())
-        });
-        let stopped = |_| Error::fault(Code::F20, "data.parquet: its writer stopped");
-        self.write("data.csv", &table?, manifest)?;
-        self.write("data.csv-metadata.json", &metadata, manifest)?;
-        self.write("data.parquet", &columns.map_err(stopped)??, manifest)?;
-        if !codes.pools().tables.is_empty() {
-            self.write(ReleasePools::FILE, &codes.pools().to_json()?, manifest)?;
-        }
-        let finest = match grid {
-            Some(grid) => {
-                self.write(Grid::FILE, &grid.to_json()?, manifest)?;
-                finest::of_published(codes, sheet, grid)?
-            }
-            None => finest::csv(codes, sheet)?,
-        };
-        finest.map_or(Ok(()), |bytes| self.write("finest.csv", &bytes, manifest))
+        let mut files = Files::default();
+        files.add_cells(sheet, None, codes, manifest)?;
+        self.write_files(&files, None)
     }
 
     /// Writes the files of the population and notes their digests in `manifest`.
@@ -116,12 +75,9 @@ impl<'disk> Draft<'disk> {
         weighted: &Weighted,
         manifest: &mut Manifest,
     ) -> Result<()> {
-        self.write(Weighted::FILE, &weighted.to_csv(sheet)?, manifest)?;
-        self.write(
-            Weighted::PARQUET,
-            &parquet::of_population(sheet, weighted, &manifest.level_names())?,
-            manifest,
-        )
+        let mut files = Files::default();
+        files.add_weighted(sheet, weighted, manifest)?;
+        self.write_files(&files, None)
     }
 
     /// Writes the one data file of an answer and notes its digest in `manifest`.
@@ -132,46 +88,27 @@ impl<'disk> Draft<'disk> {
         self.write("data.csv", &sheet.to_csv()?, manifest)
     }
 
-    /// The same, with the grid of a sheet that lacks its hidden cells. Returns the sheet as it is read later, with them.
-    pub(crate) fn write_answer_cells(
-        &self,
-        sheet: Sheet,
-        grid: Option<&Grid>,
-        manifest: &mut Manifest,
-    ) -> Result<Sheet> {
-        self.write_answer(&sheet, manifest)?;
-        let Some(grid) = grid else { return Ok(sheet) };
-        self.write(Grid::FILE, &grid.to_json()?, manifest)?;
-        Ok(grid.with_hidden(&sheet, manifest, LabelFilter::default()))
-    }
-
     /// Writes one file and notes its digest in `manifest`.
     ///
     /// # Errors
     /// A fault when it cannot be written.
     pub fn write(&self, name: &str, bytes: &[u8], manifest: &mut Manifest) -> Result<()> {
-        let is_table = Path::new(name).extension().is_some_and(|it| it == "csv");
-        let bytes =
-            &*if is_table { manifest.level_names().own_header(bytes) } else { bytes.into() };
-        manifest.files.insert(name.to_owned(), blake3::hash(bytes).to_hex().to_string());
-        self.put(name, bytes)
+        let mut files = Files::default();
+        files.add(name, bytes, manifest);
+        self.write_files(&files, None)
     }
 
-    /// The same for a file that the release `earlier` may have too: the disk then keeps one copy for both.
-    pub(crate) fn write_shared(
-        &self,
-        name: &str,
-        bytes: &[u8],
-        earlier: Option<&str>,
-        manifest: &mut Manifest,
-    ) -> Result<()> {
-        let equal = earlier
-            .map(|id| self.releases.join(id).join(name))
-            .filter(|file| self.disk.read(file).is_ok_and(|found| found == bytes));
-        if equal.is_none_or(|file| self.disk.link(&file, &self.path.join(name)).is_err()) {
-            return self.write(name, bytes, manifest);
+    /// Writes files. If the release `earlier` has the same script for its page, the disk keeps one copy for both.
+    pub(crate) fn write_files(&self, files: &Files, earlier: Option<&str>) -> Result<()> {
+        for (name, bytes) in &files.0 {
+            let equal = earlier
+                .filter(|_| name == publication::REPORT_SCRIPT)
+                .map(|id| self.releases.join(id).join(name))
+                .filter(|file| self.disk.read(file).is_ok_and(|found| found == *bytes));
+            if equal.is_none_or(|file| self.disk.link(&file, &self.path.join(name)).is_err()) {
+                self.put(name, bytes)?;
+            }
         }
-        manifest.files.insert(name.to_owned(), blake3::hash(bytes).to_hex().to_string());
         Ok(())
     }
 

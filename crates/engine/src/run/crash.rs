@@ -4,6 +4,7 @@
 //! of power, no charge pays for two draws, no release is visible that is not whole and recorded, none that was recorded
 //! is lost, and the ledger never holds less than was drawn. A failure names the line that repeats it.
 
+mod full_disk;
 mod round;
 mod series;
 
@@ -19,6 +20,7 @@ use publication::dimension::Codes;
 
 use super::executor::{Executor, Page};
 use super::fixture::{Noon, PERIOD, QUESTION, RESERVE, codes, plan, request, rules, sealed};
+use super::sealed_result::SealedResult;
 use planning::policy::Approval;
 
 const FAULTS: [Fault; 3] = [Fault::Undone, Fault::Half, Fault::Done];
@@ -27,6 +29,11 @@ const PRODUCTS: [&str; 4] = ["residents", QUESTION, "presence", "web_audience"];
 const FOLDERS: [&str; 2] = ["data/releases", "data/answers"];
 fn entries() -> PathBuf {
     PathBuf::from("data/ledger/entries.log")
+}
+
+/// A disk that is full from a step on, until the program has ended.
+const fn full_from(step: usize) -> Trouble {
+    Trouble::Full(step, 1_000_000)
 }
 
 /// What must hold, and what has been seen.
@@ -90,6 +97,18 @@ impl<'codes> World<'codes> {
         Ledger::open_on(Arc::new(self.disk.clone()), dir, anchor, signer, Patience::None)
     }
 
+    /// Opens the ledger as a command does, which first delivers what is sealed.
+    fn open_to_release(&self) -> Result<Ledger, Box<dyn std::error::Error>> {
+        let (mut ledger, root) = (self.open()?, Path::new("data"));
+        match SealedResult::read(&self.disk, root)? {
+            Some(result) => {
+                result.deliver(&self.disk, root, &mut ledger, "1970-01-01T00:00:00Z")?;
+            }
+            None => SealedResult::discard(&self.disk, root)?,
+        }
+        Ok(ledger)
+    }
+
     /// Releases some products, one of them twice, until something fails.
     fn live(&self, trouble: Option<Trouble>, products: &[&str]) {
         self.disk.restart(trouble);
@@ -97,7 +116,7 @@ impl<'codes> World<'codes> {
             self.witness.lock().unwrap().damaged = true;
         }
         for product in products {
-            let Ok(ledger) = self.open() else { return };
+            let Ok(ledger) = self.open_to_release() else { return };
             self.release(ledger, product);
         }
     }
@@ -180,7 +199,7 @@ impl<'codes> World<'codes> {
     /// Opens what is left, lets the program recover, and compares.
     fn verdict(&self) -> Option<String> {
         self.disk.restart(None);
-        let ledger = match self.open() {
+        let ledger = match self.open_to_release() {
             Ok(ledger) => ledger,
             Err(cause) => {
                 let mut witness = self.witness.lock().unwrap();
@@ -191,7 +210,7 @@ impl<'codes> World<'codes> {
             }
         };
         self.release(ledger, PRODUCTS[0]);
-        if let Ok(ledger) = self.open() {
+        if let Ok(ledger) = self.open_to_release() {
             self.release(ledger, QUESTION);
         }
         self.look();

@@ -1,26 +1,26 @@
 //! The release executor: it charges, draws, writes and publishes a plan, in that order.
 //!
 //! (1) Finish what a killed command left. (2) A release of the same plan is returned as it is.
-//! (3) Refuse what the series, the reserve or the caps do not allow, before any row is read. (4) Start the folder. (5) Count;
+//! (3) Refuse what the series, the reserve or the caps do not allow, before any row is read. (4) Reserve disk space. (5) Count;
 //! a question whose count stops is paid and recorded all the same, and says so.
 //! (6) Charge. (7) Draw; a plan with coarse totals or a calibration draws them first and is counted again with their weights.
-//! (8) Write and make durable. (9) Record the publication. (10) Make it visible.
+//! (8) Seal the result in the reserved space. (9) Write its folder, record the publication, and make it visible.
 //! Where officers approve, (9) records a hold instead, and the folder of a product appears among the held ones.
-//! A process that dies before (6) has cost nothing; before (9) it leaves an abandoned charge and no
-//! release; after (9) the next command makes the release visible. Tested by run/crash.rs.
+//! A process that dies before (6) has cost nothing; before the end of (8) it leaves an abandoned charge and no
+//! release; after that the next command repeats (9). A full disk stops it before (6) or in (9). Tested by run/crash.rs.
 //! An instalment of a series records its days in (6), draws only these, and may repeat the earlier ones in (8).
 //! Products and questions come the same way; a question belongs to no series, spends only the reserve and has no page.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use error::Code;
-use ledger::disk::Disk;
-use ledger::{ChargeError, ChargeId, ChargeRequest, Correction, History, Ledger, Rules, Subject};
+use ledger::disk::{Disk, durable_folder};
+use ledger::{ChargeError, ChargeRequest, History, Ledger, Rules, Subject};
 use pages::report::ScriptApart;
 use privacy::{Accountant, Budget, Entropy, Overspent, Spending, Strata};
 use publication::baselines::BaselineDays;
-use publication::grid::Grid;
+use publication::grid::{Grid, LabelFilter};
 use publication::{
     Manifest, Metrics, Missing, Period, PlaceErrors, Publication, Sheet, View, Weighted,
 };
@@ -29,13 +29,13 @@ use super::allocation_basis::unless_lost;
 use super::calibration::Calibrated;
 use super::instalments::Growth;
 use super::published::PublishedIndex;
+use super::sealed_result::{Destination, Recording, Reservation, SealedResult, space_for};
 use super::weighers::Weighers;
 use super::weights::Lack;
 use super::{Outcome, look_back, series};
-use crate::governance::own_releases::versions;
 use crate::publish;
-use crate::publish::{Draft, Weigher, corrections, recover};
-use error::{Error, Result};
+use crate::publish::{Files, Weigher, corrections, recover};
+use error::{Error, Result, io_error};
 use measurement::count::{Counting, STOPPED, Sealed};
 use measurement::release::{
     Released, release, release_after_totals, release_calibrated, unanswered,
@@ -47,9 +47,6 @@ use vault::books::{ledger_error, minute};
 use vault::clock::Clock;
 use vault::instance::{HELD, RELEASES};
 use vault::population::Census;
-
-/// 100 MB: of a large code list most cells are silent, and are not written.
-const DISK_SPACE_MOST: usize = 100_000_000;
 
 /// What a release is charged to, written on and drawn with.
 pub(super) struct Executor<'executor> {
@@ -137,7 +134,7 @@ impl Executor<'_> {
     /// # Errors
     /// `P09` when the code lists are not those of the series, `L06` when the reserve does not allow a question,
     /// `L07` when the partner's share of it does not, `L01` when the budget does not allow it, what `count` says, or
-    /// a fault; a fault after the charge leaves it abandoned.
+    /// a fault; a fault between the charge and the seal leaves the charge abandoned.
     pub fn release_days(
         &mut self,
         (plan, growth): (PrivatePlan, Option<&Growth>),
@@ -172,53 +169,55 @@ impl Executor<'_> {
         if let Some(growth) = growth {
             request.snapshot = growth.about(plan.period, repeats);
         }
-        let name = format!("{}-{}", plan.subject, plan.period);
         let held = self.approval == Approval::Officers && !is_private;
         let folder = if held { self.releases.with_file_name(HELD) } else { self.releases.clone() };
-        let space = disk_space(&plan, self.lists_hidden)
-            + self.attached.iter().map(|it| it.1.len()).sum::<usize>();
-        let draft = Draft::start(&*disk, &folder, &name, space)?;
+        let attached = self.attached.iter().map(|(_, bytes)| bytes.len()).sum::<usize>();
+        let space = space_for(&plan, self.lists_hidden, page.is_some())
+            .saturating_add(attached.try_into().unwrap_or(u64::MAX));
+        let reservation = reserve(&*disk, &folder, space)?;
         // To the minute, and before a row is read: how long a count takes depends on the rows.
         let now = minute(self.clock).to_string();
-        let sealed = count(plan.coarse_totals().as_ref().unwrap_or(&plan), self.calibrated.first());
-        let sealed = sealed.inspect_err(|_| draft.clear())?;
+        let sealed =
+            count(plan.coarse_totals().as_ref().unwrap_or(&plan), self.calibrated.first())?;
         if let Some(rules) = rules {
-            let adopted = self.ledger.adopt(rules, &now).map_err(|cause| ledger_error(&cause));
-            adopted.inspect_err(|_| draft.clear())?;
+            self.ledger.adopt(rules, &now).map_err(|cause| ledger_error(&cause))?;
         }
         let charged = Some(request.cost);
-        let receipt =
-            self.pay((look_back, request), growth, &now).inspect_err(|_| draft.clear())?;
+        let receipt = self.pay((look_back, request), growth, &now)?;
         let released = self.draw((plan, sealed), receipt, count)?;
-        let id = format!("{name}-{}", released.charge);
-        let draft = draft.named(&id)?;
+
+        let id = format!("{}-{}-{}", released.plan.subject, released.plan.period, released.charge);
         let mut manifest = publish::manifest(&released, &id, self.code_hash, &now)?;
         self.record_methods(corrected_by, &mut manifest);
         let (sheet, grid) = self.tabulate(&released, growth, repeats, &mut manifest);
-        let path = folder.join(&id);
-        let (publication, unweighted) = if let Some(page) = page {
-            let mut publication = Publication {
-                path: draft.path().to_owned(),
-                manifest,
-                sheet,
-                metrics: Metrics::default(),
-            };
+        let mut publication =
+            Publication { path: folder.join(&id), manifest, sheet, metrics: Metrics::default() };
+        let mut files = Files::default();
+        let unweighted = if let Some(page) = page {
             let product = Product { plan: &released.plan, grid, growth, weigher, page };
-            let unweighted = self.write_product(&draft, &mut publication, product)?;
-            (Publication { path, ..publication }, unweighted)
+            self.add_product(&mut files, &mut publication, product)?
         } else {
-            let sheet = draft.write_answer_cells(sheet, grid.as_ref(), &mut manifest)?;
-            if let Some(draws) = &released.draws {
-                draft.write(DRAWS, &draws.to_csv()?, &mut manifest)?;
-            }
-            (Publication { path, manifest, sheet, metrics: Metrics::default() }, None)
+            add_answer(&mut files, &mut publication, grid.as_ref(), &released)?;
+            None
         };
-        let digest = draft.seal(&publication.manifest)?;
-        let entry = self.entry(&released.charge, &publication.manifest, digest);
-        let record = if held { Ledger::hold } else { Ledger::announce };
-        record(&mut self.ledger, entry, &now).map_err(|cause| ledger_error(&cause))?;
-        draft.publish(&id)?;
+        let recording = if held { Recording::Hold } else { Recording::Publication };
+        let result = self.result(&folder, recording, publication.manifest.clone(), files);
+        reservation.seal(&result)?;
+        result.deliver(&*disk, data_folder(&folder), &mut self.ledger, &now)?;
         Ok(Outcome { publication, charged, unweighted, held })
+    }
+
+    /// The files of a release, bound for a folder below `parent`.
+    pub(super) fn result(
+        &self,
+        parent: &Path,
+        recording: Recording,
+        manifest: Manifest,
+        files: Files,
+    ) -> SealedResult {
+        let folder = parent.file_name().unwrap_or_default().into();
+        let destination = Destination { folder, recording, reason: self.reason.to_owned() };
+        SealedResult { destination, manifest, files }
     }
 
     /// What weights a plan's customers to the population; none without a census or a release of residents.
@@ -243,18 +242,20 @@ impl Executor<'_> {
         }
     }
 
-    /// Writes all files of a product but its manifest. Returns why it has no figures of the population, if it has none.
-    pub(super) fn write_product(
+    /// Makes all files of a product but its manifest. Returns why it has no figures of the population, if it has none.
+    pub(super) fn add_product(
         &self,
-        draft: &Draft<'_>,
+        files: &mut Files,
         publication: &mut Publication,
         Product { plan, grid, growth, weigher, page }: Product<'_>,
     ) -> Result<Option<String>> {
         let Publication { manifest, sheet, metrics, .. } = &mut *publication;
-        draft.write_cells(sheet, grid.as_ref(), &plan.codes, manifest)?;
-        self.attached.iter().try_for_each(|(name, bytes)| draft.write(name, bytes, manifest))?;
+        files.add_cells(sheet, grid.as_ref(), &plan.codes, manifest)?;
+        for (name, bytes) in self.attached {
+            files.add(name, bytes, manifest);
+        }
         let basis = (self.census.as_ref().map(|(census, _)| census), weigher);
-        let (weighted, unweighted) = write_weighted(draft, (plan, sheet), basis, manifest)?;
+        let (weighted, unweighted) = add_weighted(files, (plan, sheet), basis, manifest)?;
         *metrics = match grid {
             Some(grid) => {
                 publish::metrics(plan, &grid.with_hidden_neighbours(sheet, manifest), manifest)
@@ -264,36 +265,16 @@ impl Executor<'_> {
         if let Some(growth) = growth {
             let days = growth.baselines.add_with_days(manifest, sheet, metrics);
             if *metrics != Metrics::default() {
-                draft.write(BaselineDays::FILE, &days.to_json()?, manifest)?;
+                files.add(BaselineDays::FILE, &days.to_json()?, manifest);
             }
         }
         self.market_shares.inspect(|shares| publish::on_all_networks(shares, sheet, metrics));
         if *metrics != Metrics::default() {
-            draft.write(Metrics::FILE, &metrics.to_csv()?, manifest)?;
+            files.add(Metrics::FILE, &metrics.to_csv()?, manifest);
         }
         let page = page((publication, weighted.as_ref()), self.ledger.history());
-        self.write_page(draft, &page, &mut publication.manifest)?;
+        add_page(files, &page, &mut publication.manifest);
         Ok(unweighted)
-    }
-
-    /// A month's page is one file, since people pass it on. The days of a series share its script, within their month so that
-    /// one damaged file spoils no more than that.
-    fn write_page(&self, draft: &Draft<'_>, whole: &str, manifest: &mut Manifest) -> Result<()> {
-        let Some(apart) = manifest.series.as_ref().and_then(|_| ScriptApart::of(whole)) else {
-            return draft.write("report.html", whole.as_bytes(), manifest);
-        };
-        let earlier =
-            self.ledger.history().charged().iter().rev().find_map(|charged| match &charged.state {
-                ledger::State::Published(day)
-                    if charged.charge.instalment.is_some()
-                        && charged.charge.period == manifest.period =>
-                {
-                    Some(day.release.as_str())
-                }
-                _ => None,
-            });
-        draft.write_shared(ScriptApart::FILE, apart.script.as_bytes(), earlier, manifest)?;
-        draft.write("report.html", apart.page.as_bytes(), manifest)
     }
 
     /// The version of the corrections for what a plan publishes. An answer that is extended or topped up keeps its
@@ -407,29 +388,6 @@ impl Executor<'_> {
         receipt.map_err(charge_refused)
     }
 
-    /// The entry of a new release; unless it answers a question, it supersedes the current one of its month.
-    pub(super) fn entry(
-        &self,
-        charge: &ChargeId,
-        own: &Manifest,
-        digest: String,
-    ) -> ledger::Publication {
-        let history = self.ledger.history();
-        let paid = history.charged().iter().rfind(|it| it.charge.id == *charge);
-        let current = paid.and_then(|it| versions(history, &it.charge, &own.id).pop());
-        let reason = match (self.reason, own.days()) {
-            ("", Some(days)) => format!("other days were loaded: it covers {days}"),
-            ("", None) => "it was measured again".to_owned(),
-            (reason, _) => reason.to_owned(),
-        };
-        // A later instalment changes no figure, so nobody is owed a notice.
-        let only_adds = own.series.as_ref().is_some_and(|it| it.charge != own.ledger_entry);
-        let supersedes =
-            current.filter(|_| !only_adds).map(|(_, release)| Correction { release, reason });
-        let (charge, release) = (charge.clone(), own.id.clone());
-        ledger::Publication { charge, release, manifest_hash: digest, supersedes }
-    }
-
     /// Everything that may refuse a plan, from policy, lists and ledger alone: no row was read yet.
     fn admit(
         &self,
@@ -491,17 +449,47 @@ fn check_approved(history: &History, request: &ChargeRequest) -> Result<()> {
     )))
 }
 
-/// 50,000: about the most cells that a table publishes.
-const PUBLISHED_MOST: u64 = 50_000;
+/// The data folder that has a folder of releases, answers or rounds.
+pub(super) fn data_folder(parent: &Path) -> &Path {
+    parent.parent().unwrap_or(Path::new(""))
+}
 
-/// The bytes that a release of a plan takes at most, about: 64 kB, and 100 a row.
-pub(super) fn disk_space(plan: &PrivatePlan, lists_hidden: bool) -> usize {
-    let cells = plan.marginals().map(|(family, marginal)| {
-        let is_sparse = !lists_hidden || plan.lists_only_published(family, marginal);
-        plan.cells(family, marginal).min(if is_sparse { PUBLISHED_MOST } else { u64::MAX })
-    });
-    let cells = usize::try_from(cells.sum::<u64>()).unwrap_or(usize::MAX);
-    cells.saturating_mul(100).saturating_add(64_000).min(DISK_SPACE_MOST)
+/// Makes sure, before a charge, that a result of `space` bytes can be kept, and that its `parent` folder can be made.
+pub(super) fn reserve<'disk>(
+    disk: &'disk dyn Disk,
+    parent: &Path,
+    space: u64,
+) -> Result<Reservation<'disk>> {
+    durable_folder(disk, parent).map_err(|cause| io_error("create", parent, &cause))?;
+    Reservation::make(disk, data_folder(parent), space)
+}
+
+/// Makes the files of an answer, and gives its sheet the hidden cells with which it is read later.
+fn add_answer(
+    files: &mut Files,
+    Publication { manifest, sheet, .. }: &mut Publication,
+    grid: Option<&Grid>,
+    released: &Released,
+) -> Result<()> {
+    files.add_answer(sheet, grid, manifest)?;
+    if let Some(grid) = grid {
+        *sheet = grid.with_hidden(sheet, manifest, LabelFilter::default());
+    }
+    if let Some(draws) = &released.draws {
+        files.add(DRAWS, &draws.to_csv()?, manifest);
+    }
+    Ok(())
+}
+
+/// A month's page is one file, since people pass it on. The days of a series have its script apart, so that they can share it.
+fn add_page(files: &mut Files, whole: &str, manifest: &mut Manifest) {
+    match manifest.series.as_ref().and_then(|_| ScriptApart::of(whole)) {
+        Some(apart) => {
+            files.add(ScriptApart::FILE, apart.script.as_bytes(), manifest);
+            files.add("report.html", apart.page.as_bytes(), manifest);
+        }
+        None => files.add("report.html", whole.as_bytes(), manifest),
+    }
 }
 
 /// What a period's releases may cost each person together with all that is spent: the caps without what is left of the reserve
@@ -591,9 +579,9 @@ fn afford_year(
     })
 }
 
-/// Writes the figures of the population and returns them, or else why there are none.
-fn write_weighted(
-    draft: &Draft<'_>,
+/// Makes the files of the population and returns its figures, or else why there are none.
+fn add_weighted(
+    files: &mut Files,
     (plan, sheet): (&PrivatePlan, &Sheet),
     (census, weigher): (Option<&Census>, Option<Arc<Weigher>>),
     manifest: &mut Manifest,
@@ -613,7 +601,7 @@ fn write_weighted(
         return Ok((None, Some(Lack::CommonPlaces.note())));
     }
     weigher.record_in(&plan.codes, manifest);
-    draft.write_weighted(sheet, &weighted, manifest)?;
+    files.add_weighted(sheet, &weighted, manifest)?;
     Ok((Some(weighted), None))
 }
 

@@ -51,6 +51,7 @@ impl Run<'_> {
     ) -> Result<Outcome> {
         let reason = correction.map(reason::checked).transpose()?;
         self.own_budget(partner, period)?;
+        let interrupted = self.sealed_result();
         let ledger = self.open_for(partner)?;
         let (_reading, vault) = self.vault()?;
         let snapshot = vault.snapshot(period)?;
@@ -60,7 +61,9 @@ impl Run<'_> {
         let same = earlier.rfind(|it| {
             it.0.period == period.to_string() && about(&it.0.snapshot) == plan.snapshot
         });
-        if let Some((_, it)) = same.filter(|_| reason.is_none()) {
+        // A correction that a full disk interrupted has just been published, and is not measured once more.
+        let stands = |id: &String| reason.is_none() || interrupted.as_ref() == Some(id);
+        if let Some((_, it)) = same.filter(|(_, entry)| stands(&entry.release)) {
             return publish::read(&Machine, &answers.join(it.release), &it.manifest_hash)
                 .map(Outcome::stored);
         }

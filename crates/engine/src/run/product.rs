@@ -32,8 +32,8 @@ impl Run<'_> {
     ///
     /// # Errors
     /// `Error` `P09` code lists that are not those of the series, other `P…` what the policy does not allow, `L…` what the budget or the ledger does not,
-    /// `I05` a period that the vault does not hold, a fault when the machine fails. A fault after
-    /// the charge leaves it in the ledger as abandoned; running again is a new charge.
+    /// `I05` a period that the vault does not hold, a fault when the machine fails. After a full disk,
+    /// running again is free. Another fault after the charge may leave it abandoned; running again is then a new charge.
     pub fn product(&self, product: &str, period: Period) -> Result<Outcome> {
         self.product_in(&Batch::default(), product, period)
     }
@@ -71,6 +71,7 @@ impl Run<'_> {
         correction: Option<&str>,
         batch: &Batch<'_>,
     ) -> Result<Outcome> {
+        let interrupted = self.sealed_result();
         let (ledger, fresh) = (self.open_ledger()?, correction.is_some());
         check_open(self.instance, ledger.history(), "operator")?;
         // People who objected during the wait are not counted.
@@ -81,9 +82,11 @@ impl Run<'_> {
         let own = self.policy.product(product)?.product;
         let sealed = if own.is_series() { self.drawable(&vault, snapshot)? } else { Vec::new() };
         // A release stands even if the policy has changed: a second measurement must be requested explicitly.
-        if !fresh
+        // A correction that a full disk interrupted has just been published, and is not measured once more.
+        if (!fresh || interrupted.is_some())
             && let Some(publication) =
                 self.standing_release(history, (&vault, snapshot), product)?
+            && (!fresh || interrupted.as_ref() == Some(&publication.manifest.id))
         {
             return Ok(Outcome::stored(publication));
         }

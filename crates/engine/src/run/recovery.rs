@@ -1,12 +1,15 @@
-//! Opens the ledger for writing, and completes what a killed command left.
+//! Opens the ledger for writing, and completes what a killed command or a full disk left.
 
+use access::{Happened, Trail};
 use error::{Code, Result};
 use ledger::Ledger;
 use ledger::disk::{Machine, Patience};
 
+use super::sealed_result::SealedResult;
 use super::{Run, clock};
 use crate::governance::{approval, held, pending_freezes, rights};
 use crate::publish::recover;
+use vault::Vault;
 use vault::books::{hold_ledger, hold_ledger_with};
 
 impl Run<'_> {
@@ -41,6 +44,44 @@ impl Run<'_> {
             recover(&Machine, &folder, ledger.history())?;
         }
         held::recover(self.instance, ledger.history())?;
+        self.deliver_sealed_result(&mut ledger)?;
         Ok(ledger)
+    }
+
+    fn deliver_sealed_result(&self, ledger: &mut Ledger) -> Result<()> {
+        let root = &self.instance.root;
+        let Some(result) = SealedResult::read(&Machine, root)? else {
+            return SealedResult::discard(&Machine, root);
+        };
+        // A freeze of everything stops new releases, and also every charge that would need this one's place.
+        if freeze::check_open(self.instance, ledger.history(), "operator").is_err() {
+            return Ok(());
+        }
+        // A place that was listed as sensitive since the draw is still in its figures.
+        if Vault::open(self.instance)?.outdates(&result.manifest) {
+            return SealedResult::discard(&Machine, root);
+        }
+        result.deliver(&Machine, root, ledger, &self.now())?;
+        // The command that paid for it ended before it could note that.
+        let noted = Trail::of(root).note(Happened::Charged, None, None, Some(&result.manifest.id));
+        noted.map_err(of_access)
+    }
+
+    /// The id of the paid release or answer that still lacks its folder, as after a full disk.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn sealed_result(&self) -> Option<String> {
+        SealedResult::id_in(&Machine, &self.instance.root)
+    }
+
+    /// Publishes that result if it can, and returns its id. Whoever prices a question calls this first, since the answer may
+    /// be that very result.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn publish_sealed_result(&self) -> Option<String> {
+        let id = self.sealed_result()?;
+        // Stored answers stay readable while the disk is full. The next charge reports why this failed.
+        drop(self.recover_unless_busy());
+        Some(id)
     }
 }

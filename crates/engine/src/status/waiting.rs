@@ -206,7 +206,7 @@ fn of_doubtful_days(vault: &Vault, journal: &Journal) -> Vec<Waiting> {
             _ => format!("with the whole files: `quorate ingest --replace {days} SOURCE{}`", list.concat()),
         };
         let is_markable = class == "events" && matches!(doubt, Doubt::Places(_));
-        let mark = if is_markable { format!("; to count it with these places marked as an outage: `quorate days mark {days}`") } else { String::new() };
+        let mark = if is_markable { format!("; to count it with the outage that your fault records show: `quorate days mark {days} --places DISTRICTS --hours FROM..TO`") } else { String::new() };
         Who::Engineer.has(
             format!("{class}: {day} waits for a decision: it {doubt}{later}"),
             format!("{mend}{mark}; to leave it out: `quorate days skip {days} --class {class}`; if it is right: `quorate days accept {days} --class {class}`"),
@@ -295,6 +295,11 @@ fn of_release(run: &Run<'_>, release: &Release, today: Date) -> Result<Option<Wa
             format!(
                 "`quorate run --plan` shows the whole refusal, and what to do; to do without: {without}"
             )
+        }
+        ReleaseState::Abandoned { .. } | ReleaseState::Interrupted { .. }
+            if run.sealed_result().is_some_and(|id| id.starts_with(&format!("{product}-{period}-"))) =>
+        {
+            "its result is kept: free some disk space, and `quorate run` publishes it without a new charge".to_owned()
         }
         ReleaseState::Abandoned { .. } | ReleaseState::Restored => again("")?,
         ReleaseState::Interrupted { .. } => {

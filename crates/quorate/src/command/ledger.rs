@@ -147,7 +147,7 @@ fn show(instance: &Instance, id: &str, output: &Output) -> Result<()> {
             }
             State::Abandoned => text.push_str(
                 "  Nothing was published for this charge. It still counts; running the release again is a new \
-                 charge.\n",
+                 charge, unless only a full disk kept its result from being written.\n",
             ),
         }
         text

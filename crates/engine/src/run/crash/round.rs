@@ -85,7 +85,7 @@ fn night(
     parts: u64,
 ) -> Result<(), Box<dyn std::error::Error>> {
     let mut entropy = Paid { disk: &world.disk, draws, source: None };
-    let mut executor = world.executor(world.open()?, FOLDERS[1], &mut entropy);
+    let mut executor = world.executor(world.open_to_release()?, FOLDERS[1], &mut entropy);
     executor.lists_hidden = false;
     executor.zone_masts = [("Harbour".to_owned(), 3.0), ("Market".to_owned(), 8.0)].into();
     crate::publish::recover(&world.disk, Path::new(FOLDERS[1]), executor.ledger.history())?;
@@ -159,6 +159,23 @@ fn a_round_that_is_killed_at_any_step_is_drawn_once_and_reaches_all_members_or_n
         resumed += usize::from(is_stored);
     }
     assert!(resumed > steps, "{resumed} of {steps}");
+}
+
+#[test]
+fn a_round_on_a_disk_that_fills_at_any_step_charges_each_member_once_and_reaches_all() {
+    let codes = codes();
+    let calm = World::new(0, &codes);
+    night(&calm, &AtomicUsize::new(0), 3).unwrap();
+    for step in 0..calm.disk.steps() {
+        let (world, draws) = (World::new(0, &codes), AtomicUsize::new(0));
+        world.disk.restart(Some(full_from(step)));
+        drop(night(&world, &draws, 3));
+        world.disk.restart(None);
+        night(&world, &draws, 3).unwrap();
+        assert_eq!(figures(&world), figures(&calm), "step {step}");
+        let charges = world.open().unwrap().history().charged().len();
+        assert_eq!((charges, draws.into_inner()), (ZONES.len(), 1), "step {step}");
+    }
 }
 
 #[test]

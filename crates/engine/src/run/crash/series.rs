@@ -56,7 +56,7 @@ fn night(
     sealed: &[i8],
     drawn: &mut Drawn,
 ) -> Option<Publication> {
-    let ledger = world.open().ok()?;
+    let ledger = world.open_to_release().ok()?;
     let sealed: Vec<Date> = sealed.iter().map(|it| Date::new(2026, 10, *it).unwrap()).collect();
     let index = PublishedIndex {
         disk: &world.disk,
@@ -102,6 +102,22 @@ fn a_series_grows_under_one_charge_and_takes_a_late_day() {
     assert_eq!((late.manifest.cost()[0], late.manifest.cells_released), ("0.005", 3));
     // σ² = 31 / (2 · 0.005).
     assert!((late.manifest.marginals[0].sigma - 55.678).abs() < 0.001);
+}
+
+#[test]
+fn a_series_on_a_disk_that_fills_at_any_step_loses_no_day() {
+    let codes = codes();
+    let (plan, calm) = (series(&codes), World::new(0, &codes));
+    night(&calm, &plan, &[1], &mut Drawn::new()).unwrap();
+    for step in 0..calm.disk.steps() {
+        let (world, mut drawn) = (World::new(0, &codes), Drawn::new());
+        world.disk.restart(Some(full_from(step)));
+        night(&world, &plan, &[1], &mut drawn);
+        world.disk.restart(None);
+        let last = night(&world, &plan, &[1, 2], &mut drawn).unwrap();
+        assert_eq!(figures(&last).into_keys().collect::<Vec<_>>(), [1, 2], "step {step}");
+        assert_eq!(world.open().unwrap().history().spent(PERIOD), plan.cost().unwrap());
+    }
 }
 
 #[test]

@@ -3,19 +3,19 @@
 //! Proof: ../round.md.
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
 
 use error::{Code, Error, Result};
 use ledger::Charge;
 use planning::plan::PrivatePlan;
 use publication::dimension::Dimension;
 use publication::{Manifest, Metrics, Publication, Sheet, zone_masts};
-use vault::books::{ledger_error, minute};
+use vault::books::minute;
 
 use super::store::{PaidMember, StoredRound};
-use crate::publish::{Draft, recover};
+use crate::publish::Files;
 use crate::run::Outcome;
-use crate::run::executor::{Executor, Page, Product};
+use crate::run::executor::{Executor, Page, Product, data_folder};
+use crate::run::sealed_result::Recording;
 
 /// What a member calls its zones, by their names in the round.
 type Names<'member> = BTreeMap<&'member str, &'member str>;
@@ -29,8 +29,6 @@ impl Executor<'_> {
         plan: &PrivatePlan,
         page: Page<'_>,
     ) -> Result<Outcome> {
-        let disk = Arc::clone(&self.disk);
-        recover(&*disk, &self.releases, self.ledger.history())?;
         let unpaid = || Error::fault(Code::F03, "a member of a round has no charge");
         let charge = round.charge_of(member, self.ledger.history()).ok_or_else(unpaid)?.clone();
         let names: Names<'_> = member
@@ -43,23 +41,21 @@ impl Executor<'_> {
         let mut manifest = manifest_of(&round.whole.manifest, &charge, plan, &sheet);
         keep_masts_of(&names, &mut manifest);
 
-        let id = manifest.id.clone();
-        let draft = Draft::start(&*disk, &self.releases, &id, 0)?;
-        let mut publication = Publication {
-            path: draft.path().to_owned(),
-            manifest,
-            sheet,
-            metrics: Metrics::default(),
-        };
+        let path = self.releases.join(&manifest.id);
+        let mut publication = Publication { path, manifest, sheet, metrics: Metrics::default() };
         let weigher = self.weigher(plan, true)?;
         let product = Product { plan, grid, growth: None, weigher, page };
-        let unweighted = self.write_product(&draft, &mut publication, product)?;
-        let digest = draft.seal(&publication.manifest)?;
-        let entry = self.entry(&charge.id, &publication.manifest, digest);
-        self.ledger
-            .announce(entry, &minute(self.clock).to_string())
-            .map_err(|cause| ledger_error(&cause))?;
-        publication.path = draft.publish(&id)?;
+        let mut files = Files::default();
+        let unweighted = self.add_product(&mut files, &mut publication, product)?;
+        // The stored round keeps these figures safe, so they need no seal of their own.
+        let result = self.result(
+            &self.releases,
+            Recording::Publication,
+            publication.manifest.clone(),
+            files,
+        );
+        let now = minute(self.clock).to_string();
+        result.write_folder(&*self.disk, data_folder(&self.releases), &mut self.ledger, &now)?;
         Ok(Outcome { publication, charged: charge.cost(), unweighted, held: false })
     }
 }

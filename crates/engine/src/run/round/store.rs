@@ -18,11 +18,15 @@ use serde::{Deserialize, Serialize};
 use vault::books::{ledger_error, minute};
 use vault::instance::DRAFT;
 
-use crate::publish::{self, Draft, recover};
-use crate::run::executor::{Executor, charge_refused, disk_space};
+use crate::publish::{self, Files, recover};
+use crate::run::executor::{Executor, charge_refused, data_folder, reserve};
+use crate::run::sealed_result::{Recording, space_for};
 
 const FOLDER: &str = "rounds";
 const MEMBERS: &str = "members.json";
+
+/// The space that a member's zone takes in that file at most, compressed.
+const BYTES_OF_ZONE: u64 = 4_096;
 
 /// A partner of a round that is about to be charged.
 pub struct Member {
@@ -155,29 +159,27 @@ impl Executor<'_> {
         recover(&*disk, &rounds, self.ledger.history())?;
         let rules = (self.rules)(self.ledger.history())?;
         let corrected_by = self.corrections_of(&plan)?;
-        let name = format!("round-{}", plan.period);
-        let draft = Draft::start(&*disk, &rounds, &name, disk_space(&plan, self.lists_hidden))?;
+        let zones = members.iter().flat_map(|member| &member.zones);
+        let space =
+            space_for(&plan, self.lists_hidden, false) + zones.map(|_| BYTES_OF_ZONE).sum::<u64>();
+        let reservation = reserve(&*disk, &rounds, space)?;
         let now = minute(self.clock).to_string();
-        let sealed = count(plan.coarse_totals().as_ref().unwrap_or(&plan), self.calibrated.first())
-            .inspect_err(|_| draft.clear())?;
+        let sealed =
+            count(plan.coarse_totals().as_ref().unwrap_or(&plan), self.calibrated.first())?;
         if let Some(rules) = rules {
             self.ledger.adopt(rules, &now).map_err(|cause| ledger_error(&cause))?;
         }
-        let joint = self.ledger.charge_jointly(requests, &now).map_err(charge_refused);
-        let joint = joint.inspect_err(|_| draft.clear())?;
+        let joint = self.ledger.charge_jointly(requests, &now).map_err(charge_refused)?;
         let joint = joint
             .ok_or_else(|| Error::fault(Code::F03, "a round's charges differ in their plan"))?;
 
         let released = self.draw((plan, sealed), joint.receipt, count)?;
-        let id = format!("{name}-{}", released.charge);
-        let draft = draft.named(&id)?;
+        let id = format!("round-{}-{}", released.plan.period, released.charge);
         let mut manifest = publish::manifest(&released, &id, self.code_hash, &now)?;
         self.record_methods(corrected_by, &mut manifest);
         let (sheet, grid) = self.tabulate(&released, None, self.lists_hidden, &mut manifest);
-        draft.write_answer(&sheet, &mut manifest)?;
-        if let Some(grid) = grid {
-            draft.write(Grid::FILE, &grid.to_json()?, &mut manifest)?;
-        }
+        let mut files = Files::default();
+        files.add_answer(&sheet, grid.as_ref(), &mut manifest)?;
         let paid_member = |(member, charge): (Member, ChargeId)| PaidMember {
             partner: member.request.partner,
             charge,
@@ -187,8 +189,9 @@ impl Executor<'_> {
             members.into_iter().zip(joint.charges).map(paid_member).collect();
         let members =
             serde_json::to_vec(&members).map_err(|cause| Error::fault_from(Code::F20, cause))?;
-        draft.write(MEMBERS, &members, &mut manifest)?;
-        draft.seal(&manifest)?;
-        draft.publish(&id).map(drop)
+        files.add(MEMBERS, &members, &mut manifest);
+        let result = self.result(&rounds, Recording::Nothing, manifest, files);
+        reservation.seal(&result)?;
+        result.deliver(&*disk, data_folder(&rounds), &mut self.ledger, &now)
     }
 }
