@@ -158,6 +158,7 @@ impl<'run> QuerySession<'run> {
             ..Use::default()
         };
         self.run.allow_plans(&self.partner, &wanted, decision.plans())?;
+        let interrupted = wanted.question.then(|| self.run.publish_sealed_result()).flatten();
         for planned in
             decision.questions.iter_mut().filter(|planned| !planned.asked.question.nothing)
         {
@@ -171,6 +172,15 @@ impl<'run> QuerySession<'run> {
                 planned.priced = wider;
             }
             self.repeat(planned)?;
+        }
+        // A new measurement that a full disk interrupted has just been stored, and is not made once more.
+        if let Some(id) = interrupted.filter(|_| self.fresh) {
+            for planned in decision.paid_questions() {
+                let answer = self.run.answered(&planned.priced.plan)?;
+                if let Some(answer) = answer.filter(|answer| answer.manifest.id == id) {
+                    planned.stands.get_or_init(|| (answer, planned.priced.readings.clone()));
+                }
+            }
         }
         decision.paid_questions().try_for_each(|planned| self.check_sites(planned))?;
         Ok(decision)
@@ -517,11 +527,11 @@ impl<'run> QuerySession<'run> {
         &self,
         planned: &'found Planned,
     ) -> Result<Option<&'found (Publication, Readings)>> {
-        if self.fresh {
-            return Ok(None);
-        }
         if let Some(found) = planned.stands.get() {
             return Ok(Some(found));
+        }
+        if self.fresh {
+            return Ok(None);
         }
         let priced = &planned.priced;
         let found = if let Some(publication) = self.run.answered(&priced.plan)? {
@@ -560,11 +570,11 @@ impl<'run> QuerySession<'run> {
     /// The plan that is still to be paid for a question; `None` if it has a stored answer.
     fn due(&self, planned: &Planned) -> Result<Option<PrivatePlan>> {
         let Priced { plan, readings, .. } = &planned.priced;
-        if self.fresh {
-            return Ok(Some(plan.clone()));
-        }
         if self.standing(planned)?.is_some() {
             return Ok(None);
+        }
+        if self.fresh {
+            return Ok(Some(plan.clone()));
         }
         Ok(match self.run.due(plan, self.records(plan.period))? {
             Due::Plan(plan) => Some(*plan),
@@ -593,6 +603,9 @@ impl<'run> QuerySession<'run> {
             } else if let Some(publication) = anew.get(&hash) {
                 (publication.clone(), planned.priced.readings.clone(), Budget::ZERO)
             } else {
+                if self.fresh {
+                    self.note_earlier_answer(planned)?;
+                }
                 let asking = (&self.partner, self.fresh);
                 let weighed =
                     planned.priced.within.is_none().then(|| self.run.weighed(plan, &self.partner));

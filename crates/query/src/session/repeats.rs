@@ -1,11 +1,12 @@
 //! A repeated question gets the figures that it got before, whatever was published or asked in between.
 //!
 //! Several releases and answers may contain a question, and which of them is best changes as more are stored. So the
-//! choice is made once, and noted in `repeats/MONTH/` under a digest of the question before any figure leaves. A stored
-//! answer is noted for everybody, and a release for the one partner, since others may not read it.
+//! choice is made once, and noted in `repeats/MONTH/` under a digest of the question before any figure leaves. The first
+//! stored answer is noted for everybody. A release is noted for the one partner, since others may not read it, and so is a
+//! measurement that the partner asked for with `--fresh`, since the others did not.
 //!
-//! A note lapses when its source is withdrawn, corrected or closed to the partner, and `--fresh` replaces it. It follows
-//! from questions and published figures alone. Source: privacy model §8 (order of answers).
+//! A note lapses when its source is withdrawn, corrected or closed to the partner. It follows from questions and published
+//! figures alone. Source: privacy model §8 (order of answers).
 
 use std::fs::{self, File};
 use std::io::ErrorKind;
@@ -16,7 +17,7 @@ use engine::publish;
 use error::{Code, io_error};
 use ledger::disk::Machine;
 use publication::dimension::Dimension;
-use publication::{Period, Publication};
+use publication::{Manifest, Period, Publication};
 use serde::{Deserialize, Serialize};
 use vault::instance::{private_folder, write_new};
 use vault::keys::random_name;
@@ -65,31 +66,50 @@ impl QuerySession<'_> {
     /// Gives a question that was answered before the same figures again.
     pub(super) fn repeat(&self, planned: &mut Planned) -> Result<()> {
         let Some(notes) = self.notes(planned) else { return Ok(()) };
-        if let Some(source) = Source::read(&notes.of_partner)?
-            && let Some(release) = self.readable_release(planned.priced.plan.period, &source.id)?
-        {
-            planned.stands = OnceLock::from((release, source.readings.into_iter().collect()));
-            return Ok(());
+        for note in [&notes.of_partner, &notes.of_everybody] {
+            if let Some(source) = Source::read(note)?
+                && let Some(found) = self.read_source(planned, &source.id)?
+            {
+                planned.stands = OnceLock::from((found, source.readings.into_iter().collect()));
+                break;
+            }
         }
-        let Some(source) = Source::read(&notes.of_everybody)? else { return Ok(()) };
+        Ok(())
+    }
+
+    /// The release or answer with a noted id; none if its note has lapsed.
+    fn read_source(&self, planned: &mut Planned, id: &str) -> Result<Option<Publication>> {
+        if let Some(release) = self.readable_release(planned.priced.plan.period, id)? {
+            return Ok(Some(release));
+        }
         let answers = self.run.shared_answers(&planned.priced.plan)?;
-        let Some(noted) = answers.iter().find(|(answer, _)| answer.id == source.id) else {
-            return Ok(());
+        let Some(position) = answers.iter().position(|(answer, _)| answer.id == id) else {
+            return Ok(None);
         };
-        // Only `--fresh` measures an answer again, and whatever was read from it follows.
-        let mut later = answers.iter().rev().take_while(|(answer, _)| answer.id != source.id);
-        let is_measured_again = |answer: &publication::Manifest| {
-            publication::about(&answer.snapshot) != answer.snapshot
+        // If this partner had the answer measured again, whatever it read from that answer follows.
+        let noted = &answers[position];
+        let mut newest = noted;
+        for later in &answers[position + 1..] {
+            let (answer, _) = later;
+            if publication::about(&answer.snapshot) != answer.snapshot
                 && asks_the_same(answer, &noted.0)
-        };
-        let (manifest, (path, digest)) =
-            later.find(|(answer, _)| is_measured_again(answer)).unwrap_or(noted);
-        let answer = match planned.stands.take() {
+                && self.has_paid_for(answer)?
+            {
+                newest = later;
+            }
+        }
+        let (manifest, (path, digest)) = newest;
+        Ok(Some(match planned.stands.take() {
             Some((found, _)) if found.manifest.id == manifest.id => found,
             _ => publish::read(&Machine, path, digest)?,
-        };
-        planned.stands = OnceLock::from((answer, source.readings.into_iter().collect()));
-        Ok(())
+        }))
+    }
+
+    fn has_paid_for(&self, answer: &Manifest) -> Result<bool> {
+        let history = self.run.history()?;
+        let mut charges = history.charged().iter().rev().map(|charged| &charged.charge);
+        let charge = charges.find(|charge| charge.id.as_str() == answer.ledger_entry);
+        Ok(charge.is_some_and(|charge| charge.partner == self.partner.name))
     }
 
     /// A release, while it is current and the partner may read all of it.
@@ -111,16 +131,12 @@ impl QuerySession<'_> {
         let Some(notes) = self.notes(planned).filter(|_| !from.manifest.unanswered) else {
             return Ok(());
         };
-        let source = Source {
-            id: from.manifest.id.clone(),
-            readings: readings.clone().into_iter().collect(),
-        };
-        if from.manifest.question.is_none()
-            || from.manifest.id.starts_with(engine::run::OWN_PRODUCT)
-        {
+        let source = Source::of(from, readings);
+        let is_release = from.manifest.question.is_none()
+            || from.manifest.id.starts_with(engine::run::OWN_PRODUCT);
+        if is_release || !self.note_for_everybody(planned, &source, &notes)? {
             return source.write(&notes.of_partner);
         }
-        source.write(&notes.of_everybody)?;
         match fs::remove_file(&notes.of_partner) {
             Err(cause) if cause.kind() != ErrorKind::NotFound => {
                 Err(io_error("remove", &notes.of_partner, &cause))
@@ -128,9 +144,42 @@ impl QuerySession<'_> {
             _ => Ok(()),
         }
     }
+
+    /// Keeps a question's stored answer for the other partners, before it is measured again. An answer of an early
+    /// version has no note.
+    pub(super) fn note_earlier_answer(&self, planned: &Planned) -> Result<()> {
+        let earlier = self.run.answered(&planned.priced.plan)?;
+        let earlier = earlier.filter(|answer| !answer.manifest.unanswered);
+        let Some((earlier, notes)) = earlier.zip(self.notes(planned)) else { return Ok(()) };
+        let source = Source::of(&earlier, &planned.priced.readings);
+        self.note_for_everybody(planned, &source, &notes).map(drop)
+    }
+
+    /// Notes an answer for everybody, unless another one is noted and still stands. Returns whether it is the noted one.
+    fn note_for_everybody(
+        &self,
+        planned: &Planned,
+        source: &Source,
+        notes: &Notes,
+    ) -> Result<bool> {
+        if let Some(noted) = Source::read(&notes.of_everybody)? {
+            if noted == *source {
+                return Ok(true);
+            }
+            let answers = self.run.shared_answers(&planned.priced.plan)?;
+            if answers.iter().any(|(answer, _)| answer.id == noted.id) {
+                return Ok(false);
+            }
+        }
+        source.write(&notes.of_everybody).map(|()| true)
+    }
 }
 
 impl Source {
+    fn of(from: &Publication, readings: &Readings) -> Self {
+        Self { id: from.manifest.id.clone(), readings: readings.clone().into_iter().collect() }
+    }
+
     fn read(path: &Path) -> Result<Option<Self>> {
         let json = match fs::read(path) {
             Err(cause) if cause.kind() == ErrorKind::NotFound => return Ok(None),

@@ -170,6 +170,32 @@ fn what_is_measured_anew_is_measured_once_a_statement() {
 }
 
 #[test]
+fn a_new_measurement_changes_the_repeats_of_its_own_partner_alone() {
+    let operator = Operator::fresh();
+    let run = operator.run();
+    let whole = "SELECT gender, area, COUNT(DISTINCT id) FROM subscriber GROUP BY 1, 2";
+    let part = "SELECT gender, COUNT(DISTINCT id) FROM subscriber WHERE area = 'M' GROUP BY 1";
+    let source = |name: &str, fresh: bool, sql: &str| {
+        let asker = engine::run::Partner { name: name.to_owned(), ..partner() };
+        let mut session =
+            QuerySession::open(&run, &SnapshotCache::default(), (Database::Protected, None), asker)
+                .unwrap();
+        session.fresh = fresh;
+        session.answer(&session.decide(sql).unwrap()).unwrap().paid.remove(0).id
+    };
+    let sources = |name: &str| [whole, part].map(|sql| source(name, false, sql));
+    let first = sources("bus");
+    assert_eq!(first[0], first[1], "the part is read from the whole");
+    let second = source("shop", true, whole);
+    assert_ne!(second, first[0]);
+    assert_eq!(sources("shop"), [second.clone(), second.clone()]);
+    assert_eq!(sources("bus"), first);
+    let third = source("bus", true, whole);
+    assert_eq!(sources("bus"), [third.clone(), third]);
+    assert_eq!(sources("shop"), [second.clone(), second]);
+}
+
+#[test]
 fn released_tables_show_what_is_current_and_with_all_what_took_whose_place() {
     let operator = Operator::fresh().with_products();
     let run = operator.run();
