@@ -38,6 +38,8 @@ pub use places::{drawn, geometry_type};
 pub use registry::registry_entry;
 pub use release::{About, files, files_without, matrices, written};
 pub use sdmx::{sdmx_csv, sdmx_structure};
+#[doc(hidden)]
+pub use tables::MonthBudget;
 pub use tables::{
     Cell, Code, Facts, Key, Level, Licence, Measure, Shape, Status, Table, Tables, Value,
 };

@@ -1,7 +1,7 @@
 //! `dp_registry.yaml`: the entry for the public registry of differential-privacy deployments.
 //!
-//! What it says of the method holds for every release of this program; what it says of this one
-//! comes from its facts. The status is `Draft`: a person hands it in.
+//! The registry describes deployments, so the entry is about all releases and questions of the operator, and names this
+//! release's cost beside the month's budget. The status is `Draft`: a person hands it in.
 
 #![expect(clippy::struct_field_names, reason = "the registry's schema names them")]
 
@@ -9,12 +9,12 @@ use serde::Serialize;
 
 use crate::error::{Result, Wrong};
 use crate::file::{File, Kind};
-use crate::tables::{Facts, Tables};
+use crate::tables::{Facts, MonthBudget, Tables};
 use crate::words;
 
 const PATH: &str = "dp_registry.yaml";
 
-/// The entry.
+/// The entry. Its parameters are the month's budget if the tables know it, and else the cost of this release.
 ///
 /// # Errors
 /// [`Wrong`] when it cannot be written.
@@ -93,7 +93,7 @@ struct Model {
     data_source_type: &'static str,
     data_source_type_details: &'static str,
     access_type: &'static str,
-    access_type_details: &'static str,
+    access_type_details: String,
 }
 
 #[derive(Serialize)]
@@ -125,8 +125,8 @@ fn entry(tables: &Tables) -> Entry {
         deployment: Deployment {
             basic: basic(tables),
             dp_variant: variant(facts),
-            privacy_loss: loss(facts),
-            deployment_model: model(facts),
+            privacy_loss: loss(facts, tables.budget()),
+            deployment_model: model(facts, tables.budget()),
             accounting: ACCOUNTING,
             implementation: implementation(facts),
             administrative: Administrative {
@@ -161,57 +161,90 @@ fn basic(tables: &Tables) -> Basic {
 fn variant(facts: &Facts) -> Variant {
     Variant {
         variant_name: "Zero-concentrated DP",
-        data_domain: "Sets of people with their records of one calendar month at one mobile operator.",
+        data_domain: "Sets of people with their records of one calendar month at one mobile operator. The inputs, \
+            as far as the operator loads them, are customer records (gender, year of birth, home postcode), network events \
+            (the time and radio cell of a phone's activity, also of visiting phones from abroad, and so people's \
+            locations), roaming records, and web records (the time and site of a visit).",
         unprotected_quantities: format!(
-            "None about people. Public before any data is read: the lists of places, sites, ages and \
-             hours; the period; the floor of {} people; thresholds and sizes of noise.",
+            "These follow from exact totals of the records, without noise: whether a delivery is accepted, which days \
+             are counted, and whether a question ran out of time or memory. These are the operator's own statements: the \
+             lists of places, sites, ages and hours; the outages of masts; the masts that are shut for sensitive places; \
+             the period; the floor of {} people; the prices of releases and questions. No count of people is published \
+             without noise.",
             facts.floor
         ),
     }
 }
 
-fn loss(facts: &Facts) -> Loss {
-    // Checked to be a number when the release was.
-    let rho = facts.rho.parse().unwrap_or(f64::INFINITY);
+fn loss(facts: &Facts, budget: Option<&MonthBudget>) -> Loss {
+    // Checked to be a number when the release or the policy was.
+    let number = |text: &str| text.parse().unwrap_or(f64::INFINITY);
+    // Epsilon and delta side by side are read as one guarantee: the delta is the one at which epsilon holds.
+    let (parameters, scope, delta) = match budget {
+        Some(month) => (
+            Parameters { epsilon: month.epsilon, delta: month.epsilon_delta, rho: number(&month.rho) },
+            format!(
+                "The parameters are the whole budget of {}: all releases and answers about that month, to all \
+                 recipients together, cost each person at most rho = {}.",
+                facts.period, month.rho
+            ),
+            &month.delta,
+        ),
+        None => (
+            Parameters { epsilon: facts.epsilon, delta: facts.epsilon_delta, rho: number(&facts.rho) },
+            "The parameters are those of this release alone. Other releases and answers about its month add to them, up \
+             to the caps in the operator's policy."
+                .to_owned(),
+            &facts.delta,
+        ),
+    };
     Loss {
         privacy_unit: facts.unit.clone(),
         privacy_unit_details: "Add or remove one person with all records of the month. A person is \
                                the SIMs of one account holder, or one other user.",
-        // Epsilon and delta side by side are read as one guarantee: the delta is the one at which
-        // epsilon holds.
-        privacy_parameters: Parameters { epsilon: facts.epsilon, delta: facts.epsilon_delta, rho },
+        privacy_parameters: parameters,
         privacy_parameters_details: format!(
-            "{} The epsilon and delta given as parameters belong together; rho goes with the delta of \
-             the zero-concentrated guarantee (approximate zCDP), {}.",
-            words::cost(facts),
-            facts.delta
+            "{scope} The epsilon and delta given as parameters belong together; rho goes with the delta of the \
+             zero-concentrated guarantee (approximate zCDP), {delta}. {}",
+            words::cost(facts)
         ),
     }
 }
 
-fn model(facts: &Facts) -> Model {
+fn model(facts: &Facts, budget: Option<&MonthBudget>) -> Model {
+    let reserve =
+        budget.map(|month| format!(" of rho = {}", month.reserve_rho)).unwrap_or_default();
     Model {
         model_name: "Central",
-        model_name_details: "The operator holds the records and runs the program; only releases are passed on.",
-        actors: "The operator, which is trusted with its own customers' records. Readers of a \
-                 release, who are not trusted, may hold any other information and may act together.",
+        model_name_details: "The operator holds the records and runs the program; only releases and noisy answers are \
+                             passed on.",
+        actors: "The operator, which is trusted with its own customers' records. Readers of a release and those who \
+                 ask questions, who are not trusted, may hold any other information and may act together.",
         release_type: "Many releases",
         release_type_details: format!(
-            "One for each product and calendar month; this is {}.",
+            "Products are released for each calendar month or less often, some day by day; this is {}. Each month has a \
+             new budget, and nothing more is measured of a month once that is spent. The loss adds up over the months: \
+             the operator may cap any twelve of them, and there is no limit over a lifetime.",
             facts.id
         ),
         data_source_type: "Dynamic",
-        data_source_type_details: "New records every day; a release reads a snapshot of sealed days.",
-        access_type: "Non-interactive",
-        access_type_details: "Files are published; nobody queries the records through them.",
+        data_source_type_details: "New records every day; a release or a question reads a snapshot of sealed days.",
+        access_type: "Interactive",
+        access_type_details: format!(
+            "Beside the published files, the operator's analysts and partners with an agreement may ask questions in \
+             SQL, which are measured on the records with noise. All questions about a month share one reserve{reserve} \
+             within its budget, and an agreement may limit a partner to a share of it. So those who ask may collude. A \
+             repeated question gets its stored answer."
+        ),
     }
 }
 
 const ACCOUNTING: Accounting = Accounting {
-    post_processing: "Intervals, shares and indices are computed from released counts alone; a share that would \
-        reveal a group below the floor is hidden.",
-    composition: "Rho and delta of all tables add up; so do those of all releases about one month, \
-                  up to a cap, in a ledger that is written before any noise is drawn.",
+    post_processing: "Intervals, shares, indices and estimates for the population are computed from released counts and \
+        public data alone; a share that would reveal a group below the floor is hidden.",
+    composition: "Rho and delta of all tables add up; so do those of all releases and answers about one month, \
+                  up to a cap, in a ledger that is written before any noise is drawn. Questions about the residents of \
+                  different areas compose in parallel.",
 };
 
 fn implementation(facts: &Facts) -> Implementation {
@@ -227,7 +260,7 @@ fn implementation(facts: &Facts) -> Implementation {
         ),
         justification: "Zero-concentrated privacy adds up exactly over many tables. The quorum of \
                         people and the threshold protect groups too small to publish; the chance \
-                        that they fail is the delta that is charged.",
+                        that they fail is the delta that is charged. No independent party has reviewed the proofs.",
     }
 }
 

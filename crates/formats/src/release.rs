@@ -36,10 +36,10 @@ pub fn files(
     licence: Licence,
     geography: Arc<Geography>,
 ) -> Result<Vec<File>> {
-    files_without(&[], publication, about, licence, geography)
+    files_without(&[], publication, about, licence, geography, None)
 }
 
-/// The same without some files of the folder.
+/// The same without some files of the folder, and with the `budget` of its month for the registry's entry.
 ///
 /// # Errors
 /// As [`files`].
@@ -50,10 +50,11 @@ pub fn files_without(
     about: About<'_>,
     licence: Licence,
     geography: Arc<Geography>,
+    budget: Option<crate::MonthBudget>,
 ) -> Result<Vec<File>> {
     let is_given = |name: &str| withheld.iter().all(|other| other != name);
     let flows = matrices(publication, about, (licence.clone(), Arc::clone(&geography)))?;
-    let tables = checked(publication, about, licence, geography)?;
+    let tables = checked(publication, about, licence, geography)?.with_budget(budget);
     let given = [
         ("data.csv", Kind::Csv),
         ("data.csv-metadata.json", Kind::Csvw),

@@ -12,7 +12,9 @@ use jiff::civil::Date;
 
 use crate::error::Result;
 
-pub use model::{Cell, Code, Facts, Key, Level, Licence, Measure, Shape, Status, Table, Value};
+pub use model::{
+    Cell, Code, Facts, Key, Level, Licence, Measure, MonthBudget, Shape, Status, Table, Value,
+};
 
 /// A release; see [`Tables::new`] for what is known of it.
 #[derive(Clone, Debug, PartialEq)]
@@ -21,6 +23,7 @@ pub struct Tables {
     list: Vec<Table>,
     created: Timestamp,
     month: Date,
+    budget: Option<MonthBudget>,
 }
 
 impl Tables {
@@ -47,7 +50,18 @@ impl Tables {
                 values.for_each(|(measure, value)| *value = measure.printed(*value));
             }
         }
-        Ok(Self { facts, list: tables, created, month })
+        Ok(Self { facts, list: tables, created, month, budget: None })
+    }
+
+    /// The same with the budget of their month, which a release's own files do not state.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_budget(self, budget: Option<MonthBudget>) -> Self {
+        Self { budget, ..self }
+    }
+
+    pub(crate) const fn budget(&self) -> Option<&MonthBudget> {
+        self.budget.as_ref()
     }
 
     /// The metadata of the release as a whole.

@@ -43,6 +43,23 @@ pub struct Facts {
     pub geography: Arc<Geography>,
 }
 
+/// What all releases and answers about one month may cost each person together.
+#[doc(hidden)]
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct MonthBudget {
+    /// ρ, as printed.
+    pub rho: String,
+    /// δ, as printed.
+    pub delta: String,
+    /// The ε that follows at `epsilon_delta`.
+    pub epsilon: f64,
+    /// The δ at which ε is stated.
+    pub epsilon_delta: f64,
+    /// The part of ρ that is kept for questions.
+    pub reserve_rho: String,
+}
+
 /// What may be done with a release.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Licence {

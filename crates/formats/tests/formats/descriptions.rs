@@ -64,6 +64,23 @@ fn the_registry_entry_states_unit_and_parameters() {
 }
 
 #[test]
+fn the_registry_entry_describes_the_month_and_its_questions_beside_the_release() {
+    let mut budget = formats::MonthBudget::default();
+    (budget.rho, budget.delta) = ("0.05".to_owned(), "1e-10".to_owned());
+    (budget.epsilon, budget.epsilon_delta) = (1.89, 1.11e-9);
+    budget.reserve_rho = "0.01".to_owned();
+    let entry = registry_entry(&sample::tables().with_budget(Some(budget))).unwrap();
+    let text = String::from_utf8(entry.bytes).unwrap();
+    for line in ["access_type: Interactive", "epsilon: 1.89", "delta: 1.11e-9", "rho: 0.05"] {
+        assert!(text.lines().any(|it| it.trim() == line), "no {line} in\n{text}");
+    }
+    let words = text.split_whitespace().collect::<Vec<_>>().join(" ");
+    for part in ["at most rho = 0.018", "reserve of rho = 0.01", "network events", "web records"] {
+        assert!(words.contains(part), "no {part} in\n{text}");
+    }
+}
+
+#[test]
 fn a_release_of_simulated_people_says_so_in_every_description() {
     let facts = formats::Facts { synthetic: true, ..sample::facts() };
     let tables = formats::Tables::new(facts, sample::tables().tables().to_vec()).unwrap();

@@ -211,6 +211,24 @@ impl Release {
     }
 }
 
+/// The most that a month can cost each person: its caps, or what was spent before they were lowered.
+fn month_budget(
+    history: &ledger::History,
+    policy: &Policy,
+    month: &str,
+) -> Option<formats::MonthBudget> {
+    let accountant = history.accountant(month, policy.caps, None);
+    let most = accountant.caps().greatest(accountant.spent());
+    let mut budget = formats::MonthBudget::default();
+    budget.rho = most.rho.to_string();
+    budget.delta = most.delta.to_string();
+    budget.epsilon_delta = planning::policy::at(most);
+    let epsilon = privacy::conversion::epsilon(most, budget.epsilon_delta).ok()?;
+    budget.epsilon = (epsilon * 100.0).ceil() / 100.0;
+    budget.reserve_rho = policy.reserve.rho.to_string();
+    Some(budget)
+}
+
 impl ExportArguments {
     fn run(self, instance: &Instance, policy: &Policy, output: &Output) -> Result<()> {
         let history = read_ledger(instance)?;
@@ -236,7 +254,9 @@ impl ExportArguments {
             None => Partner::operator(),
         };
         let withheld = with_run(instance, policy, |run| run.withheld_files(&partner, id))?;
-        let files = formats::files_without(&withheld, &publication, about, licence, geography)?;
+        let budget = month_budget(&history, policy, &publication.manifest.period);
+        let files =
+            formats::files_without(&withheld, &publication, about, licence, geography, budget)?;
         if !withheld.is_empty() {
             Output::note(
                 "files with figures from a withdrawn release, or from a month outside the agreement, are left out",
