@@ -949,6 +949,7 @@ fn products_of_different_months_share_the_caps_and_none_takes_the_budget_of_anot
     assert_eq!(calendar["months"][10]["products"], serde_json::json!(["residents", "presence"]));
     // Twelve times presence and the reserve, four times each of the others.
     assert_eq!(calendar["twelve_months"]["rho"], "0.332");
+    assert_eq!([&calendar["five_years"]["rho"], &calendar["ten_years"]["rho"]], ["1.66", "3.32"]);
     let [converted, tighter] = ["", "_by_distribution"]
         .map(|it| calendar["twelve_months"][format!("epsilon_of_products{it}")].as_f64().unwrap());
     assert!(tighter < converted && tighter > 0.9 * converted);

@@ -168,6 +168,34 @@ pub fn month_name(month: u8) -> String {
 mod tests {
     use super::*;
 
+    /// P[X ≤ x] of a standard normal, by Simpson's rule from 0.
+    fn normal(x: f64) -> f64 {
+        let density = |step: i32| (-(x * f64::from(step) / 1_000.0).powi(2) / 2.0).exp();
+        let weight =
+            |step: i32| if step % 1_000 == 0 { 1.0 } else { f64::from(2 + 2 * (step % 2)) };
+        let sum: f64 = (0..=1_000).map(|step| weight(step) * density(step)).sum();
+        0.5 + sum * x / 3_000.0 / std::f64::consts::TAU.sqrt()
+    }
+
+    #[test]
+    fn the_promise_states_what_the_default_budget_loses_in_up_to_ten_years() {
+        let folder = tempfile::tempdir().unwrap();
+        crate::product::write_templates(folder.path()).unwrap();
+        let policy = Policy::read_folder(folder.path(), reference::Geography::built_in()).unwrap();
+        let promise = include_str!("../../../../docs/promise.md");
+        for (time, months) in [("1 month", 1), ("1 year", 12), ("5 years", 60), ("10 years", 120)] {
+            let budget = crate::policy::times(policy.caps, months).unwrap();
+            let delta = crate::policy::at(budget);
+            let epsilon = privacy::conversion::epsilon(budget, delta).unwrap();
+            let epsilon = (epsilon * 100.0).ceil() / 100.0;
+            // Gaussian noise of this ρ puts the two worlds √(2ρ) apart, and 1 % of either lies beyond 2.3263.
+            let rho: f64 = budget.rho.to_string().parse().unwrap();
+            let found = 100.0 * normal((2.0 * rho).sqrt() - 2.326_348);
+            let row = format!("| {time} | {rho} | {epsilon:.2} | {delta:.2e} | {found:.0} % |");
+            assert!(promise.contains(&row), "{row}");
+        }
+    }
+
     #[test]
     fn a_schedule_falls_on_its_months_across_the_turn_of_the_year() {
         let due = |every, starts| -> Vec<u8> {

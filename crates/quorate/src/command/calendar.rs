@@ -1,4 +1,4 @@
-//! `quorate policy calendar`: what each month measures, and what one, twelve and twenty-four months cost a person.
+//! `quorate policy calendar`: what each month measures, and what a month and up to ten years cost a person.
 
 use std::fmt::Write;
 
@@ -99,12 +99,15 @@ pub fn show(policy: &Policy, output: &Output) -> Result<()> {
     let names = |month: u8| policy.due(month).map(|it| it.product.name).collect::<Vec<_>>();
     let months = MONTHS.map(|it| (it, Loss::of_months(policy, &[it])));
     let free = |it: &Loss| policy.caps.saturating_sub(it.all).rho.to_string();
-    let [year, two_years] = [1, 2].map(|years| Loss::of_months(policy, &MONTHS.repeat(years)));
+    let [year, two_years, five_years, ten_years] =
+        [1, 2, 5, 10].map(|years| Loss::of_months(policy, &MONTHS.repeat(years)));
     let month = |(month, loss): &(u8, Loss)| json!({ "month": month, "products": names(*month), "free": free(loss), "cost": loss.value() });
     let value = json!({
         "months": months.iter().map(month).collect::<Vec<_>>(),
         "twelve_months": year.value(),
         "twenty_four_months": two_years.value(),
+        "five_years": five_years.value(),
+        "ten_years": ten_years.value(),
         "others": OTHERS,
     });
     output.result(&value, || {
@@ -120,6 +123,8 @@ pub fn show(policy: &Policy, output: &Output) -> Result<()> {
         }
         line("12 months", year.columns(), "", "");
         line("24 months", two_years.columns(), "", "");
+        line("5 years", five_years.columns(), "", "");
+        line("10 years", ten_years.columns(), "", "");
         text.push_str(
             "\nAll figures are for each person. The ledger charges rho. PLD is the privacy-loss distribution of the products' noise: a \
              tighter bound\nfor the same releases. Free rho pays for corrections, or for further products.\n",

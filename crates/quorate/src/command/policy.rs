@@ -29,7 +29,7 @@ pub enum Policy {
     Approve(Deciding),
     /// Show how accurate each table would be, and how much of it would be published, at a quarter to four times its price.
     Menu(PlanArguments),
-    /// Show the products of each month, and what one, twelve and twenty-four months cost a person.
+    /// Show the products of each month, and what a month and up to ten years cost a person.
     Calendar,
     /// Find the prices that give tables the accuracy, or the share of published cells, that you want.
     Fit(Fit),
