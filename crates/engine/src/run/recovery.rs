@@ -6,8 +6,8 @@ use ledger::Ledger;
 use ledger::disk::{Machine, Patience};
 
 use super::sealed_result::SealedResult;
-use super::{Run, clock};
-use crate::governance::{approval, held, pending_freezes, rights};
+use super::{Run, clock, of_access};
+use crate::governance::{approval, freeze, held, pending_freezes, rights};
 use crate::publish::recover;
 use vault::Vault;
 use vault::books::{hold_ledger, hold_ledger_with};
