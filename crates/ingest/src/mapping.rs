@@ -230,6 +230,11 @@ enum PeopleFrom {
 /// # Errors
 /// `I21` when there is none, `I30` when one is wrong, a fault when one cannot be read.
 pub fn load(folder: &Path, home: &TimeZone) -> Result<Vec<Arc<Mapping>>> {
+    load_each(folder, home)?.into_iter().collect()
+}
+
+/// The same, with what is wrong with each.
+fn load_each(folder: &Path, home: &TimeZone) -> Result<Vec<Result<Arc<Mapping>>>> {
     let listed = fs::read_dir(folder).and_then(Iterator::collect::<Result<Vec<_>, _>>);
     let listed = listed.map_err(|cause| io_error("list", folder, &cause))?;
     let mut paths: Vec<PathBuf> = listed.into_iter().map(|it| it.path()).collect();
@@ -240,7 +245,7 @@ pub fn load(folder: &Path, home: &TimeZone) -> Result<Vec<Arc<Mapping>>> {
             .at(folder.display())
             .remedy("write one for each kind of source file: docs/mapping.md"));
     }
-    paths.iter().map(|path| Mapping::read(path, home).map(Arc::new)).collect()
+    Ok(paths.iter().map(|path| Mapping::read(path, home).map(Arc::new)).collect())
 }
 
 impl Mapping {

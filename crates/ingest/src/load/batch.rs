@@ -161,8 +161,15 @@ fn take_in(
     progress: &mut dyn FnMut(Progress<'_>),
 ) -> Result<IngestReport> {
     let _lock = VaultLock::take(instance)?;
-    let (started, source) =
-        (clock.now(), Source { paths: sources, options: terms.options, is_growing: false });
+    let (started, source) = (
+        clock.now(),
+        Source {
+            paths: sources,
+            options: terms.options,
+            is_growing: false,
+            is_unattended: terms.is_unattended,
+        },
+    );
     let taken = match scope {
         // The objections of these files were taken with their first load.
         Scope::Waiting(_) => Taken::default(),
@@ -191,7 +198,7 @@ fn take_in(
 /// files that have not been written to for an hour are read.
 ///
 /// # Errors
-/// `I43` while an ingest runs; an error of the mappings; a fault of the machine.
+/// `I43` while an ingest runs; a fault of the machine.
 #[doc(hidden)]
 pub fn take_permissions(
     instance: &Instance,
@@ -200,8 +207,12 @@ pub fn take_permissions(
     clock: &dyn Clock,
 ) -> Result<Vec<String>> {
     let _lock = VaultLock::take(instance)?;
-    let source =
-        Source { paths: &[folder.to_owned()], options: IngestOptions::default(), is_growing };
+    let source = Source {
+        paths: &[folder.to_owned()],
+        options: IngestOptions::default(),
+        is_growing,
+        is_unattended: true,
+    };
     let mut taken = permissions::take(instance, source, &[], clock.now())?;
     let (warnings, is_list_refused) =
         (std::mem::take(&mut taken.warnings), fails_alone(instance, &taken, clock));

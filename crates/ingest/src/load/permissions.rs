@@ -30,7 +30,7 @@ use vault::instance::Instance;
 use vault::keys::random_name;
 
 use crate::mapping::Mapping;
-use crate::mapping::folder::mappings;
+use crate::mapping::folder::valid_mappings;
 use crate::people::permissions::Permissions;
 use crate::record::schema::Class;
 use crate::record::subscriber_id::IdReader;
@@ -73,17 +73,17 @@ pub struct Taken {
 /// Takes the permissions of a delivery, and the objections in the customer files of `later` ones. The caller holds the lock.
 ///
 /// # Errors
-/// An error of the mappings; a fault of the machine. A file that cannot be read is left to the batch, which reports it.
+/// A fault of the machine. A file that cannot be read is left to the batch, which reports it.
 pub fn take(
     instance: &Instance,
     source: Source<'_>,
     later: &[PathBuf],
     now: Timestamp,
 ) -> Result<Taken> {
-    let (stores, mappings) = (Stores::new()?, mappings(instance)?);
+    let (stores, mappings) = (Stores::new()?, valid_mappings(instance));
     let found = files::find(&stores, source, &mappings, &Vault::open(instance)?, now)?;
     let later = discovery::discover(&stores, later, &mappings)?;
-    if found.claimed.is_empty() && later.is_empty() {
+    if found.claimed.is_empty() && later.is_empty() && found.with_unknown_file.is_none() {
         return Ok(Taken::default());
     }
     let purpose = source.options.purpose;
@@ -157,6 +157,8 @@ impl Delivery<'_> {
             ..Taken::default()
         };
 
+        taken.files.extend(self.renamed_file(&known_months, &taken.files));
+
         let objections = objections.finish(permissions);
         let consents = consents.map(|consents| consents.finish(permissions));
         let unmatched =
@@ -179,6 +181,17 @@ impl Delivery<'_> {
         }
         permissions.record.pending.iter_mut().for_each(count_retracted);
         Ok(taken)
+    }
+
+    /// The kind of file in which objections usually come, if the delivery has none of it but one that is unknown.
+    fn renamed_file(&self, known_months: &[KnownMonth], read: &[FilesRead]) -> Option<FilesRead> {
+        let usual = if known_months.first()?.has_list { Class::OptOut } else { Class::Customers };
+        let missing = FilesRead {
+            class: usual.name(),
+            written: self.found.with_unknown_file?,
+            is_refused: true,
+        };
+        read.iter().all(|files| files.class != missing.class).then_some(missing)
     }
 
     /// A change of the delivery that concerns nobody yet.
@@ -220,11 +233,19 @@ fn count_retracted(pending: &mut PendingChange) {
 
 impl Taken {
     /// Adds a change that counts fewer people to the record; returns false if an officer has rejected its files.
-    fn restrict(&mut self, record: &mut PeopleRecord, new: PendingChange, has_rows: bool) -> bool {
+    fn restrict(
+        &mut self,
+        record: &mut PeopleRecord,
+        mut new: PendingChange,
+        has_rows: bool,
+    ) -> bool {
         let extent = Extent { people: new.change.people, among: new.change.among };
+        let written = new.on_list.written.max(new.in_column.written);
         if !(has_rows && extent.is_mass()) {
             record.settled.join(new.restrictions);
-        } else if Some(new.on_list.written.max(new.in_column.written)) < record.overruled_before {
+        } else if record.overruled.iter().any(|times| times.contains(&written)) {
+            self.warnings
+                .push("an officer has rejected the mass change that these files state".to_owned());
             return false;
         } else {
             let change = &new.change;
@@ -233,6 +254,7 @@ impl Taken {
                 change.id,
                 change.choices()
             ));
+            new.first_written = written;
             record.pending.push(new);
         }
         true

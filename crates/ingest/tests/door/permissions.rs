@@ -18,7 +18,7 @@ use vault::exclusions::{ChangeKind, Decision, ListState, MassChange};
 use vault::keys::Today;
 use vault::keys::life::{self, Early};
 
-use super::fixture::{CUSTOMERS, WEB, World, postcode, web};
+use super::fixture::{CELLS, CUSTOMERS, EVENTS, WEB, World, cell, event, postcode, web};
 
 const PEOPLE: usize = 600;
 const TODAY: Today = Today::said(date(2026, 11, 20));
@@ -297,6 +297,7 @@ fn nobody_is_counted_while_the_newest_objections_cannot_be_read() {
         ("opt_out.csv", "msisdn,when\nold-000001,today\n"),
         ("opt_out.csv", "subscriber_id\nunknown-1\nunknown-2\n"),
         ("customers.csv", "subscriber_id\nold-000001\n"),
+        ("customers.csv", CUSTOMERS),
     ];
     // The second time the delivery is refused for another file, before its lists are looked at.
     for ((name, text), other) in
@@ -429,6 +430,42 @@ fn a_withdrawal_takes_the_earlier_visits_of_every_month_and_nothing_else() {
         let visitors = ["08-31", "09-30", "10-01", "10-02"].map(|day| operator.visitors(day));
         assert_eq!(visitors, [[580, 580], [580, 580], [580, 580], [600, 600]]);
     }
+}
+
+#[test]
+fn a_withdrawal_takes_the_places_too_where_events_need_consent() {
+    let operator = Operator::new();
+    operator.world.map("events", "\"legitimate_interests\"", "\"consent\"");
+    let folder = operator.deliver("10-01", &PLAIN);
+    let seen = |person| {
+        event(
+            &PLAIN.number(person),
+            &format!("2026-10-01T{:02}:10:07Z", 8 + person % 12),
+            "north-1",
+        )
+    };
+    operator.world.write(
+        "d0/events/2026-10-01.csv",
+        EVENTS,
+        &(0..PEOPLE).map(seen).collect::<Vec<_>>(),
+    );
+    operator.world.write("d0/cells.csv", CELLS, &[cell("north-1", 0, "", "")]);
+    operator.ingest(folder, month_of("10")).unwrap();
+    operator.load("10-02", &Files { refusing: FEW, ..PLAIN });
+    let stored =
+        || (operator.counted("10"), operator.world.presence().len(), operator.world.stays().len());
+    assert_eq!(stored(), (580, 600, 600));
+    operator.purge();
+    assert_eq!(stored(), (600, 580, 580));
+}
+
+#[test]
+fn a_broken_mapping_of_other_files_delays_no_objection() {
+    let operator = Operator::new();
+    operator.load("10-01", &PLAIN);
+    operator.world.map("web", "[columns]", "[columns");
+    operator.try_load("10-02", &Files { objecting: FEW, ..VISITS }).unwrap_err();
+    assert_eq!(operator.counted("10"), 580);
 }
 
 #[test]

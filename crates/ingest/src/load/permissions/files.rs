@@ -30,6 +30,8 @@ pub struct Source<'caller> {
     pub options: IngestOptions,
     /// Whether its files may still be written to, although it has a marker.
     pub is_growing: bool,
+    /// Whether it is a delivery of the nightly run, which is expected to say who objects.
+    pub is_unattended: bool,
 }
 
 /// The lists of objections and the customer files of a delivery.
@@ -39,6 +41,8 @@ pub struct Found {
     /// The days that the operator gave, or else the last day of the delivery's records.
     days: Option<Contract>,
     pub claimed: Vec<Claimed>,
+    /// When the delivery's records were written, if it also has a file that no mapping matches: that may be a renamed list.
+    pub with_unknown_file: Option<Timestamp>,
 }
 
 /// When a customer file speaks.
@@ -62,13 +66,13 @@ pub fn find(
     vault: &Vault,
     now: Timestamp,
 ) -> Result<Found> {
-    let (mut claimed, is_complete) = match discovery::discover(stores, source.paths, mappings) {
-        Ok(claimed) => (claimed, !source.is_growing),
-        Err(cause) => (
-            discovery::discover_leniently(stores, source.paths, mappings),
-            !source.is_growing && cause.code() != Code::I20,
-        ),
+    let (mut claimed, refusal) = match discovery::discover(stores, source.paths, mappings) {
+        Ok(claimed) => (claimed, None),
+        Err(cause) => {
+            (discovery::discover_leniently(stores, source.paths, mappings), Some(cause.code()))
+        }
     };
+    let is_complete = !source.is_growing && refusal != Some(Code::I20);
     let IngestOptions { period, days, replace, .. } = source.options;
     let given = replace.or(days);
     let of_records = named_dates(&claimed, Class::is_of_days);
@@ -80,13 +84,17 @@ pub fn find(
     let last_day = of_records.into_iter().filter(|day| month.contains(*day)).max();
     let days = given.map(|days| span(days.first, days.last)).or(last_day.map(|day| span(day, day)));
 
+    let records = claimed.iter().filter(|(_, mapping)| mapping.class.is_of_days());
+    let with_unknown_file = records.map(|(file, _)| file.object.modified).max();
+    let with_unknown_file = with_unknown_file
+        .filter(|_| source.is_unattended && is_complete && refusal == Some(Code::I21));
     let as_of = vault.objections_as_of();
     claimed.retain(|(file, mapping)| {
         let written = file.object.modified;
         let is_new_and_at_rest = Some(written) > as_of && now.duration_since(written) >= AT_REST;
         is_of_people(mapping.class) && (is_complete || is_new_and_at_rest)
     });
-    Ok(Found { month, days, claimed })
+    Ok(Found { month, days, claimed, with_unknown_file })
 }
 
 fn is_of_people(class: Class) -> bool {

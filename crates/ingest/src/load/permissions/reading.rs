@@ -72,7 +72,7 @@ impl Reading<'_> {
 
     /// Reads the customer files, and of those of `later` deliveries only the new objections.
     pub fn customers(&mut self, found: &Found, later: &[Claimed]) -> Option<FilesRead> {
-        let mut is_refused = false;
+        let (mut is_refused, mut has_rows) = (false, false);
         let mut own = of_class(&found.claimed, Class::Customers);
         own.sort_by_key(|(file, _)| file.object.modified);
         let later = of_class(later, Class::Customers);
@@ -83,14 +83,17 @@ impl Reading<'_> {
         let mut with_objections = Vec::new();
         for (claimed @ (_, mapping), delivery) in all {
             let is_read = files::opened(self.instance, claimed.clone())
-                .and_then(|file| file.map_or(Ok(true), |file| self.customer_file(&file, delivery)));
+                .and_then(|file| file.map(|file| self.customer_file(&file, delivery)).transpose());
             // A constant for all rows is not anybody's answer.
             if mapping.columns.contains_key("opt_out") {
-                is_refused |= !matches!(is_read, Ok(true));
+                is_refused |= matches!(is_read, Err(_) | Ok(Some(false)));
+                has_rows |= matches!(is_read, Ok(Some(_)));
                 with_objections.push(claimed);
             }
         }
         let written = newest(&with_objections)?;
+        // One of several parts may be empty, but an export without any customer was cut off.
+        is_refused |= !has_rows;
         Some(FilesRead { class: Class::Customers.name(), written, is_refused })
     }
 

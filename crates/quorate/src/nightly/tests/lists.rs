@@ -132,6 +132,23 @@ fn a_column_of_objections_that_was_reset_deletes_nobody_and_costs_no_budget() {
 }
 
 #[test]
+fn nobody_is_counted_after_a_list_has_come_under_an_unknown_name() {
+    let (root, site) = new(NO_DAY_IS_MISSED);
+    site.arrives("10-30", &["10-29"], 0);
+    site.arrives("10-31", &["10-30"], 3);
+    let [list, renamed] =
+        ["opt_out.csv", "dnc.csv"].map(|name| root.path().join("incoming/10-31").join(name));
+    let counts_after_a_night = || {
+        run(&site.instance(), &at("10-31"), Mode::Act).unwrap();
+        Vault::open(&site.instance()).unwrap().check_exclusions().is_ok()
+    };
+    fs::rename(&list, &renamed).unwrap();
+    assert!(!counts_after_a_night());
+    fs::rename(renamed, list).unwrap();
+    assert!(counts_after_a_night());
+}
+
+#[test]
 fn objections_hold_from_a_delivery_that_is_refused_by_its_names_or_never_completed() {
     for (added, removed) in [("unknown.csv", "cells.csv"), (".unfinished", "_SUCCESS")] {
         let (root, site) = new(NO_DAY_IS_MISSED);

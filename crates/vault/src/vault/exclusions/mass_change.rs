@@ -139,6 +139,8 @@ pub struct PendingChange {
     pub change: MassChange,
     /// Whom it restricts; nobody, if it counts more people.
     pub restrictions: Restrictions,
+    /// When the files that first stated it were written, in microseconds since 1970.
+    pub first_written: i64,
     /// What the newest list of objections still states of it.
     pub on_list: Stated,
     /// What the newest customer files still state of it.
@@ -162,6 +164,7 @@ impl PendingChange {
         Self {
             change,
             restrictions: Restrictions::default(),
+            first_written: 0,
             on_list: Stated::default(),
             in_column: Stated::default(),
         }

@@ -3,6 +3,7 @@
 //! Proof: ../exclusions.md.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 
 use error::{Code, Error, Result};
 use serde::{Deserialize, Serialize};
@@ -23,8 +24,8 @@ pub struct PeopleRecord {
     pub newest_list: Option<Day>,
     /// The mass changes on which an officer has not decided, or whose files are not loaded yet.
     pub pending: Vec<PendingChange>,
-    /// When the right files were written that replaced the last rejected change, in microseconds since 1970.
-    pub overruled_before: Option<i64>,
+    /// The times in which the files of rejected changes were written, in microseconds since 1970. They may be loaded again.
+    pub overruled: Vec<Range<i64>>,
 }
 
 impl PeopleRecord {
@@ -51,7 +52,8 @@ impl PeopleRecord {
         self.join_requests(&other);
         self.settled.join(other.settled);
         self.newest_list = self.newest_list.max(other.newest_list);
-        self.overruled_before = self.overruled_before.max(other.overruled_before);
+        self.overruled.retain(|times| !other.overruled.contains(times));
+        self.overruled.extend(other.overruled);
         for change in other.pending {
             match self.pending.iter_mut().find(|known| known.change.id == change.change.id) {
                 Some(known) => known.restrictions.join(change.restrictions),
@@ -122,7 +124,7 @@ impl PeopleRecord {
         let mut restrictions = std::mem::take(&mut rest.restrictions);
         restrictions.retain(|name| rest.is_stated(name));
         let written = rest.on_list.written.max(rest.in_column.written);
-        self.overruled_before = self.overruled_before.max(Some(written));
+        self.overruled.push(rest.first_written..written);
         rest.change.people = rest.change.people.saturating_sub(rest.change.retracted);
         rest.change.retracted = 0;
         if is_mass(rest.change.people, rest.change.among) {
