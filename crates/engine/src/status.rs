@@ -120,7 +120,7 @@ impl Status {
     pub fn with(run: &Run<'_>, journal: &Journal) -> Result<Self> {
         let (instance, at) = (run.instance, run.clock.now());
         let (vault, history) = (Vault::open(instance)?, run.history()?);
-        let as_of = vault.objections_as_of();
+        let as_of = vault.opt_out_list_as_of();
         let age =
             |as_of| Objections { as_of, lag_seconds: at.duration_since(as_of).as_secs().max(0) };
         let loads = Loads {

@@ -174,6 +174,13 @@ impl Delivery<'_> {
         for (kind, extent) in increases {
             taken.increases.extend(extent.map(|extent| self.increase(kind, extent, &digest)));
         }
+        if objections.ended.people > 0 {
+            let Extent { people, among } = objections.ended;
+            taken.warnings.push(format!(
+                "{people} of {among} objectors no longer object in these files, and are counted from {month} on; if a \
+                 file was cut short, load the whole one"
+            ));
+        }
         taken.ended_names = objections.ended_names;
         taken.is_overruled = !taken.restrict(&mut permissions.record, objections.new, true);
         if let Some(consents) = consents {
@@ -321,7 +328,13 @@ impl Taken {
         let vault = Vault::open(instance)?;
         note_files(instance, &vault, &self.files)?;
         if let Some(as_of) = self.as_of() {
-            exclusions::note_objections_as_of(instance, &vault, as_of)?;
+            let lists = self.files.iter().find(|files| files.class == Class::OptOut.name());
+            exclusions::note_objections_as_of(
+                instance,
+                &vault,
+                as_of,
+                lists.map(|lists| lists.written),
+            )?;
         }
         self.note_increases(instance, &vault, outcome)
     }

@@ -116,6 +116,8 @@ pub struct Customers<'door> {
     pub postcodes: &'door Postcodes,
     /// Who may be counted.
     pub permissions: &'door Permissions,
+    /// When the file that is being read was written, in microseconds since 1970.
+    pub written: i64,
     /// The period.
     pub period: Period,
     /// Its days.
@@ -167,6 +169,25 @@ impl Customers<'_> {
             }
         }
         Ok(refused.into_iter().flat_map(|row| self.objecting(chunk, row, mapping)).collect())
+    }
+
+    /// The loaded persons of refused rows that may hide an objection or a withdrawal, since their answer cannot be read.
+    pub fn unanswered(&self, chunk: &Chunk) -> Vec<u32> {
+        let mut persons = Vec::new();
+        for row in chunk.refused() {
+            let Ok(id) = self.ids.read(text_of(chunk.text(customers::SUBSCRIBER_ID), row)) else {
+                continue;
+            };
+            let holdings = self.register.find(self.pseudonymiser.subscriber(&id));
+            let Some((_, status)) = holdings.last() else { continue };
+            let is_missing = |field: FlagField| flag_of(chunk.flag(field), row).is_none();
+            if is_missing(customers::OPT_OUT)
+                || status.consents() && is_missing(customers::CONSENT_VAS)
+            {
+                persons.extend(status.holder());
+            }
+        }
+        persons
     }
 
     /// Whether an objection is already applied to every day of a SIM's contract.
@@ -253,6 +274,8 @@ impl Customers<'_> {
                 .filter(|it| *it >= FIRST_PHONES && mapping.columns.contains_key("start_date"));
             mark_of_user((&id, account.as_ref()), (year.unwrap_or_default(), gender), start)
         };
+        let consent = flag(customers::CONSENT_VAS) == Some(true)
+            && !self.permissions.has_withdrawn_since(&id, own, self.written);
         Ok(Sim {
             account: account.map_or(subscriber, |it| self.pseudonymiser.account(&it)),
             subscriber,
@@ -266,7 +289,7 @@ impl Customers<'_> {
             holder,
             opt_out: self.objects(chunk, row, &id),
             is_unanswered: flag(customers::OPT_OUT).is_none(),
-            consent: flag(customers::CONSENT_VAS).unwrap_or(false),
+            consent,
             doubt,
             mark,
         })

@@ -98,6 +98,22 @@ impl Permissions {
         !self.is_overruled && !self.record.pending.iter().any(has_number)
     }
 
+    /// Whether a number or its account withdrew its consent after a file was `written`. An old export that comes again gives none back.
+    pub fn has_withdrawn_since(
+        &self,
+        number: &SubscriberId<'_>,
+        account: Option<&SubscriberId<'_>>,
+        written: i64,
+    ) -> bool {
+        let withdrawals = &self.record.settled.withdrawals;
+        let is_later = |id: Id<'_>| {
+            let days = withdrawals.get(&self.namer.lasting(id));
+            days.is_some_and(|days| days.values().any(|withdrawn| *withdrawn > written))
+        };
+        !withdrawals.is_empty()
+            && (is_later(Id::Number(number)) || account.map(Id::Account).is_some_and(is_later))
+    }
+
     /// Whether an id led to somebody who objected by request, in a month that still has its key.
     pub fn is_other_name(&self, id: Id<'_>) -> bool {
         self.namer.months().iter().any(|month| {

@@ -119,13 +119,18 @@ fn of_month(record: &PeopleRecord, period: Period) -> Vec<(bool, &MonthRestricti
     all.filter_map(|(position, all)| Some((position == 0, all.months.get(&month)?))).collect()
 }
 
-/// Records that the objections of every month with people and a key are those of a file that was written `as_of`.
+/// Records that the objections of every month with people and a key are those of a file that was written `as_of`, and when
+/// the opt-out list among these files was.
 pub(crate) fn note_objections_as_of(
     instance: &Instance,
     vault: &Vault,
     as_of: Timestamp,
+    list_written: Option<Timestamp>,
 ) -> Result<()> {
     let mut manifest = vault.manifest().clone();
+    if !manifest.periods.is_empty() {
+        manifest.exclusions.list_as_of = manifest.exclusions.list_as_of.max(list_written);
+    }
     for (month, record) in &mut manifest.periods {
         if record.persons > 0
             && life::destroyed_on(&instance.config.keys_dir, month.parse()?)?.is_none()

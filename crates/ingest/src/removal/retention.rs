@@ -49,7 +49,7 @@ impl Purged {
         let periods = self.periods.iter().map(|it| format!("{it}: all data, and the key"));
         let rows = self.rows.iter().filter(|it| *it.1 > 0);
         let rows =
-            rows.map(|(period, _)| format!("{period}: rows of people who objected or were erased, or whose consent was withdrawn"));
+            rows.map(|(period, _)| format!("{period}: rows of people who objected or were erased, of children, or without consent"));
         let files = (!self.files.is_empty())
             .then(|| format!("{} reports and quarantine files", self.files.len()));
         tables.chain(periods).chain(rows).chain(files).collect()

@@ -425,8 +425,8 @@ fn unread_objections(file: &SourceFile, tally: &Tally) -> Option<String> {
         file.mapping.class == Class::Customers && file.mapping.columns.contains_key("opt_out");
     (unread > 0 && has_flag).then(|| {
         format!(
-            "{}: {unread} lines may contain an objection that cannot be read; people who were loaded before, or have another SIM, \
-             stay counted until you correct these lines",
+            "{}: {unread} lines may contain an objection that cannot be read; whoever has their numbers is not \
+             counted until you correct these lines, and a line without a readable number protects nobody",
             file.label
         )
     })

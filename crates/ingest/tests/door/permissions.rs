@@ -469,6 +469,53 @@ fn a_broken_mapping_of_other_files_delays_no_objection() {
 }
 
 #[test]
+fn an_old_export_that_comes_again_takes_back_no_withdrawal_and_no_objection() {
+    for day in ["10-03", "11-01"] {
+        let operator = Operator::new();
+        operator.load("10-01", &VISITS);
+        operator.load("10-02", &Files { refusing: FEW, objecting: 20..30, ..VISITS });
+        let folder = operator.deliver(day, &VISITS);
+        let written = fs::metadata(operator.world.raw.join("d0/customers.csv")).unwrap().modified();
+        fs::File::open(folder.join("customers.csv"))
+            .unwrap()
+            .set_modified(written.unwrap())
+            .unwrap();
+        operator.ingest(folder, month_of(day)).unwrap();
+        assert_eq!(operator.visitors(day), [570, 570], "{day}");
+    }
+}
+
+#[test]
+fn an_answer_that_cannot_be_read_leaves_its_person_out_until_it_can() {
+    for unreadable in [",OBJECTED,true,", ",false,withdrawn,"] {
+        let operator = Operator::new();
+        operator.load("10-01", &PLAIN);
+        let folder = operator.deliver("10-02", &PLAIN);
+        let sound = fs::read_to_string(folder.join("customers.csv")).unwrap();
+        fs::write(folder.join("customers.csv"), sound.replacen(",false,true,", unreadable, 20))
+            .unwrap();
+        operator.ingest(folder, month_of("10")).unwrap();
+        assert_eq!(operator.counted("10"), 580, "{unreadable}");
+        operator.load("10-03", &PLAIN);
+        assert_eq!(operator.counted("10"), 600, "{unreadable}");
+    }
+}
+
+#[test]
+fn a_fresh_customer_file_does_not_make_an_old_list_look_new() {
+    let operator = Operator::new();
+    operator.load("10-01", &Files { listed: Some(FEW), ..PLAIN });
+    operator.load("10-02", &Files { refusing: 599..600, ..PLAIN });
+    let written =
+        fs::metadata(operator.world.raw.join("d0/opt_out.csv")).unwrap().modified().unwrap();
+    let as_of = operator.vault().opt_out_list_as_of().unwrap();
+    assert_eq!(
+        as_of.as_millisecond(),
+        jiff::Timestamp::try_from(written).unwrap().as_millisecond()
+    );
+}
+
+#[test]
 fn history_stores_nothing_of_those_who_refuse_by_now() {
     let operator = Operator::new();
     operator.load("10-01", &Files { refusing: MANY, ..VISITS });

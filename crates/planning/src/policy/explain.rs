@@ -49,8 +49,8 @@ pub fn explain(policy: &Policy, period: Period) -> Result<String> {
     );
     let _ = writeln!(text, "{}\n", questions(policy)?);
     text.push_str(
-        "Complementary suppression: further cells are hidden until no smaller group can be computed\nfrom the \
-         published ones; the manifest says how many.\n\n",
+        "Complementary suppression: further cells are hidden until no sum of one release gives a smaller group\naway \
+         (promise 5); the manifest says how many.\n\n",
     );
     let _ = writeln!(text, "Privacy loss if every month is spent in full:");
     let spent = |months: u64| {

@@ -223,11 +223,15 @@ fn write(
     let users = accounts.users().map_err(of_access)?;
     let agreements = Agreements::of(&instance.root);
     // The users of a former partner of this name would get the new agreement.
-    let heir = users
-        .iter()
-        .find(|it| it.partner.as_ref() == Some(&agreement.partner) && it.disabled.is_none());
-    if let Some(heir) = heir.filter(|_| agreements.check_there(&agreement.partner).is_err()) {
-        Output::note(&format!("the agreement also applies to {}, a user of {partner}", heir.name));
+    let heirs = users.iter().filter(|user| {
+        user.partner.as_ref() == Some(&agreement.partner) && user.disabled.is_none()
+    });
+    let heirs: Vec<&str> = heirs.map(|user| user.name.as_str()).collect();
+    if !heirs.is_empty() && agreements.check_there(&agreement.partner).is_err() {
+        Output::note(&format!(
+            "the agreement also applies to {}, of the former partner {partner}; `quorate user disable NAME` ends a login",
+            heirs.join(", ")
+        ));
     }
     let file = agreements.add(agreement).map_err(of_access)?;
     let new = NewUser { name, role, partner: Some(partner) };

@@ -188,10 +188,13 @@ fn describe_status(status: &SubjectStatus) -> String {
     let is_counted = status.periods.iter().any(|it| it.1 == SubjectState::Counted);
     text.push_str(match (status.objected, is_out) {
         (true, _) if is_counted => {
-            "this subscriber has objected, and is still counted in months whose lists did not say so; `quorate subject object` \
-             excludes the subscriber there too\n"
+            "this subscriber has objected, and is still counted in months that had another holder of the number, or that an \
+             earlier version loaded; `quorate subject object` excludes the number there too\n"
         }
         (true, _) => "this subscriber has objected\n",
+        (false, true) if is_counted => {
+            "this subscriber objected in some months, and no longer does by the operator's newest files\n"
+        }
         (false, true) => "the operator's records exclude this subscriber\n",
         (false, false) => "this subscriber has not objected\n",
     });

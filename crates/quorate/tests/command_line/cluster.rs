@@ -81,10 +81,13 @@ fn instance(world: &World) -> vault::instance::Instance {
     instance
 }
 
-/// The tables of the vault, each as the digest of its decrypted bytes.
+/// The tables of the vault's months, each as the digest of its decrypted bytes.
 fn tables(world: &World) -> BTreeMap<String, String> {
     let vault = vault::Vault::open(&instance(world)).unwrap();
-    let all = vault.manifest().stored().filter(|it| it.file.contains(".parquet"));
+    let all = vault
+        .manifest()
+        .stored()
+        .filter(|it| it.file.contains(".parquet") && it.file.contains('/'));
     all.map(|stored| {
         let table = vault.table(stored).unwrap();
         let plain = vault::table::Source::from(&table).open().unwrap();

@@ -242,11 +242,11 @@ fn homes_follow_no_recycled_number_and_a_request_says_which_months_it_missed() {
     assert_eq!(receipt["periods"], json!(["2026-03"]));
     assert!(receipt["effect"].to_string().contains("not in the records of 2026-04"));
     fs::write(world.path("opt_out.csv"), "subscriber_id\n001010000000002\n").unwrap();
-    let late = world.data(&["ingest", "--period", "2026-03", "opt_out.csv"]);
-    assert!(
-        late["warnings"].to_string().contains("up to 2026-04 already hold the homes"),
-        "{late}"
-    );
+    world.data(&["ingest", "--period", "2026-03", "opt_out.csv"]);
+    // April holds March's homes, so both objections must reach it: the first by the account.
+    for person in [999, 2] {
+        assert_eq!(request("status", person)["periods"][1], json!(["2026-04", "left_out"]));
+    }
 }
 
 #[test]

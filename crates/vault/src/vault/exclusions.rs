@@ -211,6 +211,15 @@ impl Vault {
         self.manifest.periods.values().filter_map(|record| record.objections_as_of).max()
     }
 
+    /// The same of the opt-out list, while the newest month has such lists: a fresh customer file does not replace them.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn opt_out_list_as_of(&self) -> Option<Timestamp> {
+        let has_lists =
+            self.manifest.periods.values().next_back().is_some_and(|record| record.lists > 0);
+        self.manifest.exclusions.list_as_of.filter(|_| has_lists).or(self.objections_as_of())
+    }
+
     /// Refuses a count unless all exclusions are known to hold.
     ///
     /// # Errors

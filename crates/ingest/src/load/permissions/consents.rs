@@ -90,6 +90,9 @@ impl<'months> Consents<'months> {
         }
         let is_pending = follow_pending(permissions, row, file);
         if consents {
+            if permissions.has_withdrawn_since(&row.number, row.account.as_ref(), file.modified) {
+                return;
+            }
             cancel_corrected(permissions, row, file);
         }
         if let Some(newest) = known.first().filter(|_| !is_pending) {

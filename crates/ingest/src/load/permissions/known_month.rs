@@ -35,7 +35,8 @@ pub struct KnownMonth {
     pub newest_day: Day,
     /// The same of the lists that came with a date.
     newest_stated_day: Option<Day>,
-    written: Option<Timestamp>,
+    /// When its newest customer file was written.
+    pub written: Option<Timestamp>,
     /// Whether it has a list of objections.
     pub has_list: bool,
     /// Whether format 8 began it, so that its objectors may have no lasting name.

@@ -147,7 +147,6 @@ impl<'months> Objections<'months> {
         } else if row.objects == Some(false) {
             retract(permissions, &row.number, written);
         }
-        self.weigh_ending(permissions, row);
     }
 
     /// Whether the delivery's lists have a number, in this try or an earlier one.
@@ -192,8 +191,13 @@ impl<'months> Objections<'months> {
         is_new
     }
 
-    /// Notes whether a row ends its number's objection, or keeps that of its account alive.
-    fn weigh_ending(&mut self, permissions: &mut Permissions, row: &CustomerRow<'_>) {
+    /// Notes whether a row ends its number's objection, or keeps that of its account alive. Only a current file ends one.
+    pub fn weigh_ending(
+        &mut self,
+        permissions: &mut Permissions,
+        row: &CustomerRow<'_>,
+        is_current: bool,
+    ) {
         if permissions.record.settled.objectors.is_empty() {
             return;
         }
@@ -215,7 +219,8 @@ impl<'months> Objections<'months> {
             .chain(account)
             .any(|id| permissions.is_other_name(id));
         let account = account.map(|account| permissions.namer.lasting(account));
-        if row.objects == Some(false)
+        if is_current
+            && row.objects == Some(false)
             && row.contract.overlaps(days_of_month(self.month))
             && self.is_unstated(objector)
             && !self.new.restrictions.objectors.contains_key(&number)
@@ -224,8 +229,9 @@ impl<'months> Objections<'months> {
             self.endings.push(Ending { number, account });
         } else if let Some(account) =
             account.and_then(|account| permissions.record.settled.objectors.get_mut(&account))
+            && self.is_unstated(*account)
         {
-            account.in_column = account.in_column.max(Some(month));
+            account.in_column = Some(month);
         }
     }
 

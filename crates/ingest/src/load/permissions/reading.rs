@@ -14,7 +14,7 @@ use super::objections::Objections;
 use crate::people::customer_row::CustomerRow;
 use crate::people::permissions::Permissions;
 use crate::readers::rows::{SourceRows, flag_of, text_of};
-use crate::record::fields::opt_out;
+use crate::record::fields::{customers, opt_out};
 use crate::record::schema::Class;
 use crate::record::subscriber_id::IdReader;
 use crate::sources::discovery::{Claimed, SourceFile};
@@ -108,15 +108,20 @@ impl Reading<'_> {
             let newest = self.known_months.first();
             self.has_newest_list |= newest.is_none_or(|month| !month.is_newer_than(dating));
         }
+        // An old export that comes again knows nothing of the objections since.
+        let is_current =
+            self.known_months.first().is_none_or(|month| month.written <= Some(file.written()));
         let (mut rows, mut unread) = (SourceRows::open(file)?, Share::default());
         let (written, mut known) = (file.modified.as_microsecond(), Vec::<Known>::new());
         while let Some(chunk) = rows.next_chunk()? {
             let sound = chunk.numbered().map(|(row, _)| (row, true));
             for (row, is_sound) in sound.chain(chunk.refused().map(|row| (row, false))) {
+                let objects = flag_of(chunk.flag(customers::OPT_OUT), row);
+                let may_object = objects.unwrap_or(!is_sound);
                 let row = CustomerRow::read(&chunk, row, self.ids, &file.mapping);
-                let row = row.filter(|row| is_sound || row.objects.is_some());
+                let row = row.filter(|_| is_sound || objects.is_some());
                 unread.of += 1;
-                unread.part += u64::from(row.is_none());
+                unread.part += u64::from(row.is_none() && may_object);
                 let Some(row) = row.filter(|row| dating.is_some() || row.objects == Some(true))
                 else {
                     continue;
@@ -124,6 +129,7 @@ impl Reading<'_> {
                 known.clear();
                 known.extend(self.known_months.iter().map(|month| month.find(&row)));
                 self.objections.take_row(self.permissions, &row, &known, written);
+                self.objections.weigh_ending(self.permissions, &row, is_current);
                 let Some(dating) = dating else { continue };
                 if let Some(consents) = &mut self.consents {
                     consents.take_row(self.permissions, &row, &known, dating);
@@ -140,11 +146,14 @@ impl Reading<'_> {
         Ok(unread.part == 0 || unread.ratio() <= file.mapping.bad_share_max)
     }
 
-    /// Whether a month has loaded this very file, and a newer one since.
+    /// Whether the month has loaded this very file from the same place, and a newer one since. A load passes over it too.
     fn is_outdated(&self, file: &SourceFile, found: &Found) -> bool {
-        let record = self.vault.record(found.month);
-        Some(file.written()) < record.customers_as_of
-            && record.loaded.iter().any(|loaded| loaded.hash == file.hash)
+        let Some(lists) = self.vault.manifest().lists.get(&found.month.to_string()) else {
+            return false;
+        };
+        let (origin, written) = (file.origin(), file.written());
+        Some(written) < self.vault.record(found.month).customers_as_of
+            && lists.customers.iter().any(|list| list.files.contains(&origin))
     }
 }
 

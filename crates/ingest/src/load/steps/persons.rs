@@ -200,14 +200,18 @@ impl<'door> Load<'door> {
         // The newest row about somebody counts.
         let mut files: Vec<&SourceFile> = files.collect();
         files.sort_by_key(|it| it.written());
-        let mut renewals = Renewals::default();
+        let (mut renewals, mut unanswered) = (Renewals::default(), Vec::new());
         for file in files {
             let (own, mut rows) = ((rows_before, &*file.mapping), 0);
             let tally = self.read("customers", file, |load, chunk, tally| {
                 rows = chunk.first_row + u64::try_from(chunk.rows).unwrap_or_default();
                 load.meet_customers(chunk, &file.mapping, &mut renewals);
-                let taken =
-                    load.customer_reader(postcodes).take(chunk, own, tally, &mut by_subscriber);
+                let reader = Customers {
+                    written: file.modified.as_microsecond(),
+                    ..load.customer_reader(postcodes)
+                };
+                unanswered.extend(reader.unanswered(chunk));
+                let taken = reader.take(chunk, own, tally, &mut by_subscriber);
                 taken.map(|it| objecting.extend(it))
             })?;
             read.push((file, rows_before, tally));
@@ -291,6 +295,7 @@ impl<'door> Load<'door> {
         report.sims_excluded = out;
         let authority = Authority { days: standing.governed, is_overtaken };
         let told = self.people.take_in(arrivals, authority, &mut self.record)?;
+        self.people.excluded.suspended.extend(unanswered.into_iter().filter(|_| !is_overtaken));
         self.permissions.renew(renewals, &self.people.register);
         self.check_customer_ids_last(first, &named, report)?;
         self.note_doubts(marks, &limits.holders, mixed)?;
@@ -484,6 +489,7 @@ impl<'door> Load<'door> {
             excluded: &self.people.excluded,
             postcodes,
             permissions: self.permissions,
+            written: i64::MAX,
             period: self.period,
             calendar: &self.calendar,
         }

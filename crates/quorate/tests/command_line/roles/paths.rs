@@ -155,6 +155,7 @@ const ELSEWHERE: &[&str] = &[
     "release run",
     "thaw",
     "exclusions confirm",
+    "exclusions reject",
     "officer approve",
     "officer remove",
     "user",

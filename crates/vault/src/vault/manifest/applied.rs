@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
 use crate::vault::exclusions::MassChange;
@@ -37,6 +38,9 @@ pub struct AppliedExclusions {
     /// The mass changes that the list has.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub mass_changes: Vec<MassChange>,
+    /// When the newest opt-out list was written that has been loaded.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub list_as_of: Option<Timestamp>,
     /// How often people came back into counts without a load. Rows that were derived before lack them.
     #[serde(default)]
     pub returns: u32,
