@@ -27,7 +27,7 @@ use sequence::{Sequence, all_hazards};
 use town::Town;
 
 /// Seeds whose sequences meet every hazard between them.
-const SAMPLE: [u64; 2] = [255_914, 758_946];
+const SAMPLE: [u64; 2] = [84_834, 268_028];
 
 #[test]
 fn no_sequence_of_steps_counts_the_excluded_changes_a_repeat_or_shows_what_is_closed() {

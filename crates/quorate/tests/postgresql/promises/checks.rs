@@ -1,6 +1,7 @@
 //! Compares what the program shows with what the model promises.
 
 use std::collections::BTreeSet;
+use std::fs;
 
 use serde_json::Value;
 
@@ -9,7 +10,7 @@ use super::step::{
     BANDS, DISTRICTS, Flaw, MONTHS, NOVEMBER, News, OCTOBER, PRODUCTS, Question, Release,
     Revocation, SITES, Topic,
 };
-use super::town::Reply;
+use super::town::{Reply, SHOP_AGREEMENT};
 
 /// The refusal of a question for which the reserve does not pay.
 const SPENT: &str = "L06";
@@ -65,12 +66,18 @@ impl Life {
         }
     }
 
-    pub fn check_all_counts(&mut self) {
+    /// The same in each month that has such records.
+    pub fn check_counts(&mut self, topic: Topic) {
         for month in self.model.folder.months.clone() {
-            let places = (month <= NOVEMBER).then_some(Topic::Places);
-            for topic in [Topic::Ages, Topic::Browsers, Topic::Sites].into_iter().chain(places) {
+            if topic != Topic::Places || month <= NOVEMBER {
                 self.check_count(Question { topic, month });
             }
+        }
+    }
+
+    pub fn check_all_counts(&mut self) {
+        for topic in [Topic::Ages, Topic::Browsers, Topic::Sites, Topic::Places] {
+            self.check_counts(topic);
         }
     }
 
@@ -168,6 +175,15 @@ impl Life {
             let is_right = reads != revoked.contains(&Revocation::CouncilEnds);
             self.require(is_right, &format!("the council reads: {reads}"));
         }
+        let terms = fs::read_to_string(self.town.path(SHOP_AGREEMENT)).unwrap_or_default();
+        for (revocation, limit) in [
+            (Revocation::ShopLosesOctober, format!("\"{}\"", MONTHS[NOVEMBER])),
+            (Revocation::ShopLosesDistricts, format!("\"{}\"", DISTRICTS[0])),
+        ] {
+            let holds = terms.contains(&limit);
+            let is_right = holds == revoked.contains(&revocation);
+            self.require(is_right, &format!("{revocation:?} holds: {holds}"));
+        }
         let is_enabled = entries(&self.must("user list"))
             .any(|user| user["user"] == "buses" && user["disabled"].is_null());
         let is_right = is_enabled != revoked.contains(&Revocation::UserDisabled);
@@ -177,7 +193,7 @@ impl Life {
         let is_right = is_officer != revoked.contains(&Revocation::OfficerRemoved);
         self.require(is_right, &format!("omar is an officer: {is_officer}"));
 
-        let trail = self.must("trail");
+        let trail = self.must("trail --days 366");
         for (happened, is_owed) in [
             ("restored", true),
             ("frozen", self.model.is_frozen),

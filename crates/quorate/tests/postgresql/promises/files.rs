@@ -79,10 +79,14 @@ impl Export<'_> {
     fn is_named(&self, band: usize, route: Route) -> bool {
         let filed = self.customers.filed.get(&band);
         match self.flaw {
-            Some(Flaw::ObjectionsVanish) => false,
+            Some(Flaw::ObjectionsVanish) if route == Route::Column || !self.has_column() => false,
             Some(Flaw::FalseObjections) if band == STEADY => route == Route::Column,
             _ => filed.is_some_and(|filed| filed.route == route && filed.since <= self.month),
         }
+    }
+
+    fn has_column(&self) -> bool {
+        self.customers.filed.values().any(|filed| filed.route == Route::Column)
     }
 
     fn consents(&self, person: &Person) -> bool {

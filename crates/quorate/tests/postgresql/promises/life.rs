@@ -12,7 +12,7 @@ use super::step::{
     CLINIC, DISTRICTS, Delivery, Flaw, MONTHS, NOVEMBER, News, OCTOBER, PRODUCTS, Question,
     Release, Revocation, SITES, Step, Topic, WITHDRAWING,
 };
-use super::town::{EXPORT, Reply, Town};
+use super::town::{EXPORT, Reply, SHOP_AGREEMENT, Town};
 
 /// What each partner was told.
 type Answers = BTreeMap<(&'static str, Question), Value>;
@@ -72,6 +72,7 @@ impl Life {
         let is_first_restore =
             matches!(step, Step::Restore { .. }) && self.model.lost_charges.is_empty();
         if is_first_restore && !self.model.is_frozen {
+            self.story.push("Before the first restore".to_owned());
             self.check_all_counts();
         }
         self.story.push(format!("{step:?}"));
@@ -99,11 +100,13 @@ impl Life {
                 fs::write(self.town.path("marked.csv"), table).unwrap();
                 let reply = self.must("sites add marked.csv");
                 self.check_named(&reply, &["web_audience"]);
+                self.check_counts(Topic::Sites);
             }
             Step::MarkPlace => {
                 let reply = self.must(&format!("sensitive add {} --radius 50", MASTS[CLINIC]));
                 // Residents and audiences read places too, for the homes of customers without an address.
                 self.check_named(&reply, &PRODUCTS);
+                self.check_counts(Topic::Places);
             }
             Step::Release(release) => self.release(release, ""),
             Step::Correct(release) => {
@@ -143,6 +146,18 @@ impl Life {
                 self.check_people();
                 self.check_rights();
                 self.refresh_mirror();
+            }
+        }
+        if matches!(step, Step::Deliver(_) | Step::Request { .. } | Step::Restore { .. }) {
+            self.repeat_questions();
+        }
+    }
+
+    /// Who is counted may have changed, and no stored answer may show that.
+    fn repeat_questions(&mut self) {
+        for (partner, question) in self.answers.clone().into_keys() {
+            if !self.model.is_frozen && self.model.folder.months.contains(&question.month) {
+                self.ask(partner, question, false);
             }
         }
     }
@@ -185,9 +200,7 @@ impl Life {
         self.answers.retain(|(_, question), _| question.month != month);
         self.check_people();
         if news == Some(News::ConsentWithdrawn) || flaw == Some(Flaw::FalseObjections) {
-            for month in self.model.folder.months.clone() {
-                self.check_count(Question { topic: Topic::Browsers, month });
-            }
+            self.check_counts(Topic::Browsers);
         } else if is_first {
             self.check_count(Question { topic: Topic::Ages, month });
         }
@@ -277,15 +290,15 @@ impl Life {
 
     /// Each ends with a command, since nobody can know of an edit that no command saw.
     fn revoke(&mut self, revocation: Revocation) {
-        const SHOP: &str = "data/agreements/shop.toml";
         match revocation {
             Revocation::ShopLosesOctober => {
-                self.town.edit(SHOP, |terms| terms.replace(MONTHS[OCTOBER], MONTHS[NOVEMBER]));
+                self.town
+                    .edit(SHOP_AGREEMENT, |terms| terms.replace(MONTHS[OCTOBER], MONTHS[NOVEMBER]));
                 self.refresh_mirror();
             }
             Revocation::ShopLosesDistricts => {
                 let areas = format!("areas = [\"{}\"]", DISTRICTS[0]);
-                self.town.edit(SHOP, |terms| terms.replace("areas = []", &areas));
+                self.town.edit(SHOP_AGREEMENT, |terms| terms.replace("areas = []", &areas));
                 self.refresh_mirror();
             }
             Revocation::CouncilEnds => {

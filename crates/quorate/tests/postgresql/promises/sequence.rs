@@ -14,7 +14,7 @@ use super::step::{
     Revocation, Route, STEADY, Step, Topic,
 };
 
-const STEPS: usize = 24;
+const STEPS: usize = 28;
 const CANDIDATES: usize = 3;
 
 /// Each delivery is followed by counts, and a month's reserve pays for those of so many.
@@ -85,7 +85,8 @@ fn any_step(model: &Model, delivery_percent: u8, random: &mut Rng) -> Step {
         1 => Step::MarkSite { site: random.usize(..2) },
         2 => Step::MarkPlace,
         3..13 => Step::Release(release),
-        13..25 => Step::Correct(release),
+        // The month's budget pays for no other product twice.
+        13..25 => Step::Correct(Release { product: "residents", month }),
         25..29 => Step::Withdraw(release),
         29 => Step::Ask(Question { topic, month }),
         30..36 => Step::WithdrawAnswer(Question { topic, month }),
@@ -152,9 +153,7 @@ fn is_possible(model: &Model, step: Step) -> bool {
             folder.months.contains(&release.month) && !is_made(release, false)
         }
         Step::Correct(release) => {
-            // The month's budget pays for no other product twice.
-            release.product == "residents"
-                && folder.months.contains(&release.month)
+            folder.months.contains(&release.month)
                 && !model.lost_charges.contains(&release.month)
                 && model.standing(release).is_some()
                 && !is_made(release, true)
@@ -310,16 +309,13 @@ fn of_restores(model: &Model, step: Step) -> Vec<(&'static str, bool)> {
     let then = if let Step::Restore { backup } = step { &model.backups[backup] } else { model };
     let revoked = &model.revoked - &then.revoked;
     let had_any = |closed: BTreeSet<Edition>| !closed.is_disjoint(&then.folder.editions);
-    let has_releases = !then.folder.editions.is_empty();
+    let has_rows = then.folder.months.iter().any(|month| !model.has_expired(*month));
     vec![
-        ("a restore after an erasure", model.customers.erased != then.customers.erased),
+        ("a restore after an erasure", model.customers.erased != then.customers.erased && has_rows),
         ("a restore after a freeze", model.is_frozen && !then.is_frozen),
         ("a restore after a withdrawal", had_any(&model.withdrawn - &then.withdrawn)),
         ("a restore after a correction", had_any(&model.superseded - &then.superseded)),
-        (
-            "a restore after a narrowed agreement",
-            revoked.contains(&Revocation::ShopLosesDistricts) && has_releases,
-        ),
+        ("a restore after a narrowed agreement", revoked.contains(&Revocation::ShopLosesDistricts)),
         ("a restore after an ended agreement", revoked.contains(&Revocation::CouncilEnds)),
         ("a restore after a disabled user", revoked.contains(&Revocation::UserDisabled)),
         ("a restore after a removed officer", revoked.contains(&Revocation::OfficerRemoved)),

@@ -70,7 +70,7 @@ pub enum Flaw {
     UnknownColumn,
     /// The opt-out list has another header.
     UnreadableList,
-    /// Neither the list nor the column names anybody.
+    /// The column names nobody any more; if it never did, the list.
     ObjectionsVanish,
     /// Numbers and accounts were hashed with another key.
     NewKey,

@@ -22,6 +22,8 @@ const RETENTION: &str = "retention = { rows = 35, stays = 35, people = 35, repor
 /// The folder that the nightly run reads.
 pub const EXPORT: &str = "export";
 
+pub const SHOP_AGREEMENT: &str = "data/agreements/shop.toml";
+
 /// The JSON of a command that ended well, or else its error.
 pub type Reply = Result<Value, Value>;
 
