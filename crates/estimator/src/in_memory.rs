@@ -1,6 +1,5 @@
 //! Whole releases that are held in memory, for a reader who may see all of them.
 
-use std::path::PathBuf;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -8,7 +7,7 @@ use error::Result;
 use publication::dimension::Dimension;
 use publication::grid::Grid;
 use publication::pools::ReleasePools;
-use publication::{Manifest, Publication, Sheet, Weighted};
+use publication::{Manifest, Publication, Read, Sheet, Weighted};
 use reference::{Calendar, Geography};
 
 use crate::published::{Basis, Published, Table};
@@ -23,7 +22,7 @@ pub struct InMemory {
 }
 
 pub(crate) struct HeldRelease {
-    folder: PathBuf,
+    pools: ReleasePools,
     pub manifest: Manifest,
     /// With the hidden cells of every place and site that has a figure.
     pub sheet: Rc<Sheet>,
@@ -42,13 +41,26 @@ impl InMemory {
     /// # Errors
     /// A fault when its code lists cannot be read.
     pub fn add(&mut self, release: &Publication, weighted: Option<&Weighted>) -> Result<()> {
+        self.add_on(&|file| std::fs::read(file), release, weighted)
+    }
+
+    /// The same for a release whose files come from `read`, as before its folder is written.
+    ///
+    /// # Errors
+    /// As [`Self::add`].
+    pub fn add_on(
+        &mut self,
+        read: Read<'_>,
+        release: &Publication,
+        weighted: Option<&Weighted>,
+    ) -> Result<()> {
         if let Some(calendar) = release.manifest.calendar() {
             let month: publication::Period = release.manifest.period.parse()?;
             self.calendar =
                 std::mem::take(&mut self.calendar).with_month(month.first_day(), &calendar);
         }
         let mut manifest = release.manifest.clone();
-        let sheet = match Grid::read(&|file| std::fs::read(file), &release.path, &manifest)? {
+        let sheet = match Grid::read(read, &release.path, &manifest)? {
             Some(grid) => grid.with_hidden_neighbours(&release.sheet, &manifest),
             None => release.sheet.clone(),
         };
@@ -64,7 +76,7 @@ impl InMemory {
             manifest.files.remove(Weighted::PARQUET);
         }
         self.releases.push(HeldRelease {
-            folder: release.path.clone(),
+            pools: ReleasePools::read_on(read, &release.path, &manifest)?,
             manifest,
             sheet: Rc::new(sheet),
             weighted,
@@ -98,8 +110,7 @@ impl Published for InMemory {
     }
 
     fn pools(&self, release: &Manifest) -> Result<ReleasePools> {
-        self.held(release)
-            .map_or(Ok(ReleasePools::default()), |held| ReleasePools::read(&held.folder, release))
+        Ok(self.held(release).map(|held| held.pools.clone()).unwrap_or_default())
     }
 
     fn geography(&self) -> &Geography {

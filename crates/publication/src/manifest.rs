@@ -483,10 +483,18 @@ impl ReleasePools {
     /// # Errors
     /// `F08` when the file is not what was published.
     pub fn read(folder: &Path, manifest: &Manifest) -> Result<Self> {
+        Self::read_on(&|path| std::fs::read(path), folder, manifest)
+    }
+
+    /// The same on another disk.
+    ///
+    /// # Errors
+    /// As [`Self::read`].
+    pub fn read_on(read: Read<'_>, folder: &Path, manifest: &Manifest) -> Result<Self> {
         if !manifest.files.contains_key(Self::FILE) {
             return Ok(Self::default());
         }
-        let bytes = manifest.file(&|path| std::fs::read(path), folder, Self::FILE)?;
+        let bytes = manifest.file(read, folder, Self::FILE)?;
         serde_json::from_slice(&bytes).map_err(|_| changed(folder, Self::FILE))
     }
 }

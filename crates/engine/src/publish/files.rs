@@ -1,6 +1,7 @@
 //! The files of a release folder, made in memory. Each one that is added has its digest noted in the manifest.
 
 use std::collections::BTreeMap;
+use std::io;
 use std::path::Path;
 
 use error::{Code, Error, Result};
@@ -22,6 +23,13 @@ impl Files {
         let bytes = if is_table { manifest.level_names().own_header(bytes) } else { bytes.into() };
         manifest.files.insert(name.to_owned(), blake3::hash(&bytes).to_hex().to_string());
         self.0.insert(name.to_owned(), bytes.into_owned());
+    }
+
+    /// Gives a file as its folder will, for whatever is made from it before that is written.
+    pub fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
+        let name = path.file_name().and_then(|name| name.to_str());
+        name.and_then(|name| self.0.get(name).cloned())
+            .ok_or_else(|| io::ErrorKind::NotFound.into())
     }
 
     /// Adds the data files of a product; a sheet that lacks its hidden cells comes with their `grid`.

@@ -45,7 +45,7 @@ pub struct Account<'page> {
 /// The page of one release or of several of one period.
 #[must_use]
 pub fn overview(title: &str, publications: &[Publication], account: Account<'_>) -> Report {
-    page_of(title, publications, &[], account)
+    page_of(&|file| std::fs::read(file), title, publications, &[], account)
 }
 
 /// As [`overview`], of the adult population if each release has its weighted figures beside it; else of customers.
@@ -56,19 +56,30 @@ pub fn overview_weighted(
     weighted: &[Option<Weighted>],
     account: Account<'_>,
 ) -> Report {
-    page_of(title, releases, &weighted.iter().flatten().collect::<Vec<_>>(), account)
+    page_of(
+        &|file| std::fs::read(file),
+        title,
+        releases,
+        &weighted.iter().flatten().collect::<Vec<_>>(),
+        account,
+    )
 }
 
-/// The same with the adults of each release, or of none.
+/// The same with the adults of each release, or of none; `read` gives their files.
 pub(crate) fn page_of(
+    read: publication::Read<'_>,
     title: &str,
     publications: &[Publication],
     weighted: &[&Weighted],
     account: Account<'_>,
 ) -> Report {
     let is_weighted = weighted.len() == publications.len();
-    let estimated =
-        PageEstimates::of(publications, if is_weighted { weighted } else { &[] }, account.policy);
+    let estimated = PageEstimates::of(
+        read,
+        publications,
+        if is_weighted { weighted } else { &[] },
+        account.policy,
+    );
     // A release that was paid for is published even if its page has no figures.
     let failure = estimated
         .as_ref()

@@ -9,7 +9,7 @@ use pages::report::PyramidGroup;
 use planning::plan::PrivatePlan;
 use planning::policy::Policy;
 use publication::dimension::Dimension;
-use publication::{Publication, Weighted};
+use publication::{Publication, Read, Weighted};
 
 #[derive(Default)]
 pub(super) struct PageEstimates {
@@ -20,10 +20,15 @@ pub(super) struct PageEstimates {
 
 impl PageEstimates {
     /// `weighted` has the adults of each release, or of none.
-    pub fn of(releases: &[Publication], weighted: &[&Weighted], policy: &Policy) -> Result<Self> {
+    pub fn of(
+        read: Read<'_>,
+        releases: &[Publication],
+        weighted: &[&Weighted],
+        policy: &Policy,
+    ) -> Result<Self> {
         let mut held = InMemory::new(Arc::clone(&policy.geography));
         for (position, release) in releases.iter().enumerate() {
-            held.add(release, weighted.get(position).copied())?;
+            held.add_on(read, release, weighted.get(position).copied())?;
         }
         let is_measured = |product: &str, keys: &[Dimension]| {
             let families =

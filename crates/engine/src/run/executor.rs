@@ -100,8 +100,15 @@ pub(super) struct Executor<'executor> {
     pub rules: &'executor dyn Fn(&History) -> Result<Option<Rules>>,
 }
 
-/// A release, and its figures of the population.
-pub(super) type Figures<'own> = (&'own Publication, Option<&'own Weighted>);
+/// What the page of a release is made from.
+#[derive(Clone, Copy)]
+pub(super) struct Figures<'release> {
+    pub release: &'release Publication,
+    /// Its figures of the population.
+    pub weighted: Option<&'release Weighted>,
+    /// Its other files, which have no folder yet.
+    pub files: &'release Files,
+}
 
 /// Makes the page of a product's release, and leaves the release as it was.
 pub(super) type Page<'page> = &'page dyn Fn(Figures<'_>, &History) -> String;
@@ -272,7 +279,8 @@ impl Executor<'_> {
         if *metrics != Metrics::default() {
             files.add(Metrics::FILE, &metrics.to_csv()?, manifest);
         }
-        let page = page((publication, weighted.as_ref()), self.ledger.history());
+        let figures = Figures { release: publication, weighted: weighted.as_ref(), files };
+        let page = page(figures, self.ledger.history());
         add_page(files, &page, &mut publication.manifest);
         Ok(unweighted)
     }

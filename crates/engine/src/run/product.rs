@@ -164,7 +164,7 @@ impl Run<'_> {
         snapshot: &Snapshot,
     ) -> Result<impl Fn(Figures<'_>, &History) -> String> {
         let (period, names) = (snapshot.period, vault.names()?);
-        Ok(move |(release, weighted): Figures<'_>, history: &History| {
+        Ok(move |Figures { release, weighted, files }: Figures<'_>, history: &History| {
             let title = format!("{} {period}", release.manifest.product);
             let account = Account {
                 instance: &self.instance.config.name,
@@ -178,7 +178,13 @@ impl Run<'_> {
                 names: &names,
             };
             let releases = std::slice::from_ref(release);
-            report::render(&page_of(&title, releases, weighted.as_slice(), account))
+            report::render(&page_of(
+                &|file| files.read(file),
+                &title,
+                releases,
+                weighted.as_slice(),
+                account,
+            ))
         })
     }
 
