@@ -1,5 +1,6 @@
 //! A repeated statement reads few files and waits for no count, and yet every change of the rules holds for the next one.
 
+use std::cell::RefCell;
 use std::mem::MaybeUninit;
 use std::path::PathBuf;
 
@@ -35,10 +36,10 @@ fn files_opened(serving: &Serving, act: impl FnOnce()) -> usize {
 #[test]
 fn a_repeated_statement_opens_few_files_and_obeys_new_rules_at_once() {
     let serving = &Serving::of(super::world::Operator::fresh().with_products(), None);
-    let (client, run) = (serving.analyst(), serving.operator.run());
+    let (client, run) = (RefCell::new(serving.analyst()), serving.operator.run());
     run.product("residents", "2026-10".parse().unwrap()).unwrap();
     let protocols: [&dyn Fn(&str) -> bool; 3] = [
-        &|sql| serving.block_on(client.simple_query(sql)).is_ok(),
+        &|sql| serving.block_on(client.borrow().simple_query(sql)).is_ok(),
         &|sql| http::ask(serving, sql).is_ok(),
         &|sql| flight::ask(serving, sql).is_ok(),
     ];
@@ -61,12 +62,15 @@ fn a_repeated_statement_opens_few_files_and_obeys_new_rules_at_once() {
     serving.agree("questions = true", "questions = false");
     assert_eq!(answered(), [false; 3]);
     serving.agree("questions = true", "questions = true\nask_about = ['location']");
+    // A changed agreement ends the sessions of a private PostgreSQL.
+    client.replace(serving.analyst());
     assert_eq!(answered(), [true; 3]);
     let browsing = "SELECT COUNT(DISTINCT subscriber_id) FROM visit";
     assert_eq!(protocols.map(|ask| ask(browsing)), [false; 3]);
     drop(ledger);
     serving.agree("questions = true", "questions = true");
-    assert!(http::ask(serving, STORED).is_ok());
+    client.replace(serving.analyst());
+    assert_eq!(answered(), [true; 3]);
     engine::run::freeze(&run.instance.root, None, (None, "a drill")).unwrap();
     assert_eq!(answered(), [false; 3]);
 }
