@@ -2,12 +2,13 @@
 //!
 //! 1. [`take`] reads the files that say who may be counted, holds them against the newest months, and commits whatever counts
 //!    fewer people: at once, and in every month. A mass change keeps its rows until an officer has decided.
-//! 2. Whatever counts more people holds only with the batch. A mass change holds the batch until an officer confirms it.
+//! 2. Whatever counts more people, or passes objections on, holds only with the batch. A mass change holds the batch until an officer confirms it.
 //! 3. [`Taken::conclude`] records what became of the files. While the newest could not be read, nobody is counted.
 //!
 //! Proof: ../../../vault/src/vault/exclusions.md. Manual: docs/permissions.md.
 
 mod consents;
+mod crossed_accounts;
 mod extent;
 mod files;
 mod known_month;
@@ -39,6 +40,7 @@ use crate::sources::discovery::{self, Claimed};
 use crate::sources::load_options::Purpose;
 use crate::store::Stores;
 use consents::Consents;
+use crossed_accounts::CrossedAccounts;
 use extent::Extent;
 pub use files::Source;
 use known_month::KnownMonth;
@@ -139,14 +141,23 @@ impl Delivery<'_> {
             consents: needs_consent.then(|| Consents::new(&known_months, month, withdrawals)),
             permissions,
             new_ids: NewIds::default(),
+            accounts: CrossedAccounts::default(),
             digest: blake3::Hasher::new(),
             has_newest_list: false,
         };
         reading.digest.update(month.to_string().as_bytes());
         let files =
             [reading.lists(&self.found.claimed), reading.customers(&self.found, &self.later)];
-        let Reading { permissions, objections, consents, new_ids, digest, has_newest_list, .. } =
-            reading;
+        let Reading {
+            permissions,
+            objections,
+            consents,
+            new_ids,
+            accounts,
+            digest,
+            has_newest_list,
+            ..
+        } = reading;
         let lists = self.found.claimed.iter().filter(|(_, mapping)| mapping.class == Class::OptOut);
         let mut taken = Taken {
             month: Some(month),
@@ -170,6 +181,7 @@ impl Delivery<'_> {
                 consents.as_ref().map(|read| read.given).filter(|given| given.is_mass()),
             ),
             (ChangeKind::UnmatchedObjectors, unmatched),
+            (ChangeKind::CrossedAccounts, accounts.mass_change()),
         ];
         for (kind, extent) in increases {
             taken.increases.extend(extent.map(|extent| self.increase(kind, extent, &digest)));
@@ -177,8 +189,8 @@ impl Delivery<'_> {
         if objections.ended.people > 0 {
             let Extent { people, among } = objections.ended;
             taken.warnings.push(format!(
-                "{people} of {among} objectors no longer object in these files, and are counted from {month} on; if a \
-                 file was cut short, load the whole one"
+                "{people} of {among} numbers that objected no longer do in these files, and their present holders are \
+                 counted from {month} on; if a file was cut short, load the whole one"
             ));
         }
         taken.ended_names = objections.ended_names;

@@ -40,6 +40,10 @@ struct Files {
     numbers: &'static str,
     /// They are on another account.
     moved: Range<usize>,
+    /// Everybody is on the account of the person so many rows further down.
+    account_shift: usize,
+    /// Their contracts ended on 30 September.
+    leavers: Range<usize>,
     /// Whether everybody has a visit on the day.
     has_visits: bool,
 }
@@ -51,6 +55,8 @@ const PLAIN: Files = Files {
     renumbered: NOBODY,
     numbers: "new",
     moved: NOBODY,
+    account_shift: 0,
+    leavers: NOBODY,
     has_visits: false,
 };
 const VISITS: Files = Files { has_visits: true, ..PLAIN };
@@ -63,10 +69,12 @@ impl Files {
 
     fn customer(&self, person: usize) -> String {
         format!(
-            "{},{}{person},F,1980,{},consumer,2020-01-01,,true,{},{},phone",
+            "{},{}{},F,1980,{},consumer,2020-01-01,{},true,{},{},phone",
             self.number(person),
             if self.moved.contains(&person) { "B" } else { "A" },
+            (person + self.account_shift) % PEOPLE,
             postcode(0),
+            if self.leavers.contains(&person) { "2026-09-30" } else { "" },
             self.objecting.contains(&person),
             !self.refusing.contains(&person)
         )
@@ -365,6 +373,47 @@ fn rows_go_once_an_officer_confirms_many_objections_and_an_erasure_never_waits()
     operator.decide(ChangeKind::NewObjections, Decision::Confirm).unwrap();
     operator.purge();
     assert_eq!((operator.visitors("10-01"), operator.counted("11")), ([400, 400], 400));
+}
+
+#[test]
+fn a_shifted_column_of_accounts_passes_no_objection_to_a_stranger() {
+    for route in [Route::Request, Route::List, Route::Column] {
+        let operator = Operator::new();
+        operator.load("09-01", &VISITS);
+        operator.object(route, "09-02", &PLAIN, FEW);
+        let right = match route {
+            Route::List => Files { listed: Some(FEW), ..PLAIN },
+            Route::Column => Files { objecting: FEW, ..PLAIN },
+            Route::Request | Route::Erasure => PLAIN,
+        };
+        let shifted = Files { account_shift: 100, ..right.clone() };
+        assert_eq!(operator.try_load("10-01", &shifted).unwrap_err().code(), "I27", "{route:?}");
+        operator.purge();
+        operator.load("10-01", &right);
+        assert_eq!((operator.visitors("09-01"), operator.counted("10")), ([580, 580], 580));
+        assert_eq!(operator.changes(), [], "{route:?}");
+    }
+}
+
+#[test]
+fn somebody_who_has_left_can_still_withdraw_their_consent() {
+    let operator = Operator::new();
+    operator.load("09-30", &VISITS);
+    operator.load("10-01", &Files { leavers: 0..40, refusing: FEW, ..PLAIN });
+    assert_eq!(operator.visitors("09-30"), [600, 580]);
+    operator.purge();
+    assert_eq!(operator.visitors("09-30"), [580, 580]);
+}
+
+#[test]
+fn a_wrong_mass_withdrawal_of_leavers_can_be_rejected() {
+    let (operator, leaving) = (Operator::new(), Files { leavers: MANY, ..PLAIN });
+    operator.load("09-30", &VISITS);
+    operator.load("10-01", &Files { refusing: MANY, ..leaving.clone() });
+    assert_eq!(operator.visitors("09-30"), [600, 400]);
+    operator.load("10-02", &Files { refusing: FEW, ..leaving });
+    operator.decide(ChangeKind::WithdrawnConsents, Decision::Reject).unwrap();
+    assert_eq!(operator.visitors("09-30"), [600, 580]);
 }
 
 #[test]

@@ -41,8 +41,8 @@ impl Purge {
                 let _ = writeln!(text, "{period}: {}", tables.join(", "));
             }
             for (period, rows) in &purged.rows {
-                let _ =
-                    writeln!(text, "{period}: {} rows of people who objected", thousands(*rows));
+                let rows = thousands(*rows);
+                let _ = writeln!(text, "{period}: {rows} rows that may no longer be counted");
             }
             if !purged.files.is_empty() {
                 let _ = writeln!(

@@ -36,8 +36,8 @@ struct Comparison<'months> {
     withdrawing: RoaringBitmap,
     /// The persons who consent in some row.
     consenting: RoaringBitmap,
-    /// Refusals under new numbers. Each is a withdrawal unless its person consents in another row.
-    by_account: Vec<Refusal>,
+    /// Refusals under new numbers or ended contracts. Each is a withdrawal unless its person consents in another row.
+    unsure: Vec<Refusal>,
 }
 
 /// A row that refuses, of somebody who has consented.
@@ -63,7 +63,7 @@ impl<'months> Consents<'months> {
             month,
             withdrawing: RoaringBitmap::new(),
             consenting: RoaringBitmap::new(),
-            by_account: Vec::new(),
+            unsure: Vec::new(),
         };
         Self {
             month,
@@ -85,7 +85,11 @@ impl<'months> Consents<'months> {
     ) {
         // An empty value keeps new rows from being stored, but is nobody's word.
         let Some(consents) = row.consents else { return };
-        if !row.contract.overlaps(days_of_month(self.month)) {
+        let days = days_of_month(self.month);
+        if !row.contract.overlaps(days) {
+            if row.contract.last_day < days.first_day {
+                self.take_leaver(permissions, row, known, file);
+            }
             return;
         }
         let is_pending = follow_pending(permissions, row, file);
@@ -136,10 +140,38 @@ impl<'months> Consents<'months> {
                     written: file.modified,
                 };
                 if known.is_by_account {
-                    comparison.by_account.push(refusal);
+                    comparison.unsure.push(refusal);
                 } else {
                     comparison.withdraw(&permissions.namer, &refusal, &mut self.new);
                 }
+            }
+        }
+    }
+
+    /// Takes the row of a contract that ended before the month. It speaks only for its own number, up to its last day, and
+    /// yields to a consent in the person's present contract.
+    fn take_leaver(
+        &mut self,
+        permissions: &mut Permissions,
+        row: &CustomerRow<'_>,
+        known: &[Known],
+        file: Dating,
+    ) {
+        if known.iter().all(|known| known.is_by_account) {
+            return;
+        }
+        follow_pending(permissions, row, file);
+        for (comparison, known) in self.comparisons.iter_mut().zip(known) {
+            let day = row.contract.last_day;
+            if let Some(person) = known.person
+                && row.consents == Some(false)
+                && known.has_consented
+                && !known.is_by_account
+                && !comparison.month.is_newer_than(file)
+                && !is_withdrawn(permissions, row, day)
+            {
+                let names = names_of(&permissions.namer, row, comparison.month, *known);
+                comparison.unsure.push(Refusal { person, names, day, written: file.modified });
             }
         }
     }
@@ -159,11 +191,11 @@ impl<'months> Consents<'months> {
         }
     }
 
-    /// Settles the refusals under new numbers, and sums up.
+    /// Settles the unsure refusals, and sums up.
     pub fn finish(mut self, permissions: &Permissions) -> ConsentsRead {
         let mut largest = Extent::default();
         for comparison in &mut self.comparisons {
-            for refusal in std::mem::take(&mut comparison.by_account) {
+            for refusal in std::mem::take(&mut comparison.unsure) {
                 if !comparison.consenting.contains(refusal.person) {
                     comparison.withdraw(&permissions.namer, &refusal, &mut self.new);
                 }

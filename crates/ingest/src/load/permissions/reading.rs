@@ -7,6 +7,7 @@ use vault::exclusions::FilesRead;
 use vault::instance::Instance;
 
 use super::consents::Consents;
+use super::crossed_accounts::CrossedAccounts;
 use super::files::{self, Found};
 use super::known_month::{Known, KnownMonth};
 use super::new_ids::NewIds;
@@ -31,6 +32,7 @@ pub struct Reading<'pass> {
     /// `None` if no records need consent.
     pub consents: Option<Consents<'pass>>,
     pub new_ids: NewIds,
+    pub accounts: CrossedAccounts,
     /// The digest of the month and its customer files, which names what they change.
     pub digest: blake3::Hasher,
     /// Whether a customer file is no older than the loaded ones.
@@ -134,12 +136,14 @@ impl Reading<'_> {
                 if let Some(consents) = &mut self.consents {
                     consents.take_row(self.permissions, &row, &known, dating);
                 }
-                if let Some(known) = known.first() {
+                if let Some((month, known)) = self.known_months.iter().zip(&known).next() {
                     let objects = || {
                         row.objects == Some(true)
                             || self.objections.is_listed(self.permissions, &row.number)
                     };
                     self.new_ids.take_row(&row, *known, objects);
+                    let has_objected = || objects() || self.permissions.objects(&row.number);
+                    self.accounts.take_row(&row, month, *known, has_objected);
                 }
             }
         }

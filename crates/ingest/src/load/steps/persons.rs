@@ -223,24 +223,8 @@ impl<'door> Load<'door> {
         let sims_max = usize::from(first.mapping.accounts.max_sims);
         let (mut by_account, mut joined) =
             (SpillPartitions::new(&spill, "accounts", memory), Joined::default());
-        let mut with_account = RoaringBitmap::new();
-        for partition in 0..PARTITIONS {
-            let days = &*self.calendar;
-            let (sims, folded) =
-                fold_contracts(by_subscriber.take(partition)?, (sims_max, days), &mut joined);
-            let Folded { duplicates, superseded, two_accounts } = folded;
-            self.book.take_back(Class::Customers, Reason::Duplicate, duplicates);
-            self.book.take_back(Class::Customers, Reason::Superseded, superseded);
-            self.book.take_back(Class::Customers, Reason::TwoAccounts, two_accounts);
-            for sim in sims {
-                self.listed.meet(sim.subscriber);
-                if sim.holder && sim.account != sim.subscriber && sim.exclusion().is_none() {
-                    let holders = self.people.register.find(sim.account);
-                    with_account.extend(holders.iter().filter_map(|(_, status)| status.ordinal()));
-                }
-                by_account.put(sim.account, sim)?;
-            }
-        }
+        let with_account =
+            self.group_by_account(by_subscriber, sims_max, &mut by_account, &mut joined)?;
         let names = self.people.register.names_of(self.record.persons);
         let (holders, mut marks) = self.holders()?;
         let standing = self.lists.customers;
@@ -300,6 +284,36 @@ impl<'door> Load<'door> {
         self.check_customer_ids_last(first, &named, report)?;
         self.note_doubts(marks, &limits.holders, mixed)?;
         self.revise_people(told, people_before, as_of, report)
+    }
+
+    /// Folds the rows of each subscriber into one, and partitions them by account. Returns the known people whose
+    /// account has a holder who may be counted.
+    fn group_by_account(
+        &mut self,
+        mut by_subscriber: SpillPartitions<Sim>,
+        sims_max: usize,
+        by_account: &mut SpillPartitions<Sim>,
+        joined: &mut Joined,
+    ) -> Result<RoaringBitmap> {
+        let mut with_account = RoaringBitmap::new();
+        for partition in 0..PARTITIONS {
+            let days = &*self.calendar;
+            let (sims, folded) =
+                fold_contracts(by_subscriber.take(partition)?, (sims_max, days), joined);
+            let Folded { duplicates, superseded, two_accounts } = folded;
+            self.book.take_back(Class::Customers, Reason::Duplicate, duplicates);
+            self.book.take_back(Class::Customers, Reason::Superseded, superseded);
+            self.book.take_back(Class::Customers, Reason::TwoAccounts, two_accounts);
+            for sim in sims {
+                self.listed.meet(sim.subscriber);
+                if sim.holder && sim.account != sim.subscriber && sim.exclusion().is_none() {
+                    let holders = self.people.register.find(sim.account);
+                    with_account.extend(holders.iter().filter_map(|(_, status)| status.ordinal()));
+                }
+                by_account.put(sim.account, sim)?;
+            }
+        }
+        Ok(with_account)
     }
 
     /// Looks the rows of a customer file up in the record of people.

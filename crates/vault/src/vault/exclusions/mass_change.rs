@@ -46,6 +46,8 @@ pub enum ChangeKind {
     EndedObjections,
     /// Customers have new ids, under which the objectors among them cannot be found.
     UnmatchedObjectors,
+    /// Customers are on each other's accounts, so that objections would pass to other people.
+    CrossedAccounts,
 }
 
 impl ChangeKind {
@@ -96,10 +98,12 @@ impl MassChange {
                 "if the files are right, an officer runs {confirm}, and the next purge deletes the rows; if they are \
                  wrong, load the right ones, and an officer runs {reject}"
             ),
-            ChangeKind::NewConsents | ChangeKind::EndedObjections => format!(
-                "if the list is wrong, deliver the right one; if it is right, an officer runs {confirm}, and you load \
+            ChangeKind::NewConsents | ChangeKind::EndedObjections | ChangeKind::CrossedAccounts => {
+                format!(
+                    "if the list is wrong, deliver the right one; if it is right, an officer runs {confirm}, and you load \
                  it again"
-            ),
+                )
+            }
             ChangeKind::UnmatchedObjectors => format!(
                 "deliver the list with the former ids; or give the objectors' new ids to `quorate subject object`, have \
                  an officer run {confirm}, and load the list again"
@@ -118,6 +122,9 @@ impl fmt::Display for MassChange {
             ChangeKind::EndedObjections => "objectors no longer object",
             ChangeKind::UnmatchedObjectors => {
                 "ids of objectors match nobody, while many customers have new ids"
+            }
+            ChangeKind::CrossedAccounts => {
+                "numbers are on another customer's account, which would pass objections on to strangers"
             }
         };
         write!(out, "{people} of {among} {what}, according to files of {month}")?;
