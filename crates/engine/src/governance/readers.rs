@@ -4,15 +4,16 @@
 //! and its withdrawal, whatever has become of that agreement. Source: governance §2.
 
 use std::collections::BTreeSet;
+use std::ops::RangeInclusive;
 
 use access::Agreement;
 use error::Result;
 use jiff::Timestamp;
-use ledger::{Charge, History, Record};
+use ledger::{Charge, History, Publication, Record};
 
 use super::entry_numbers::numbered;
 use super::own_releases::is_own;
-use super::rights::{AgreementVersion, agreement_versions};
+use super::rights::{AgreementVersion, WithdrawnRelease, agreement_versions, kept_withdrawals};
 use crate::run::Run;
 
 /// A partner's agreement during some entries of the ledger.
@@ -22,10 +23,17 @@ struct Tenure {
     terms: Option<Agreement>,
     from: u64,
     until: u64,
+    /// Whether a restore brought it back.
+    is_put_back: bool,
 }
 
-/// All agreements that an instance has had, the oldest first.
-pub(crate) struct Readers(Vec<Tenure>);
+/// Who could read what, by the ledger and the record of rights.
+pub(crate) struct Readers {
+    /// All agreements that an instance has had, the oldest first.
+    tenures: Vec<Tenure>,
+    /// The withdrawals as they were before any restore.
+    withdrawals: Vec<WithdrawnRelease>,
+}
 
 impl Readers {
     pub fn read(run: &Run<'_>, history: &History) -> Result<Self> {
@@ -41,15 +49,27 @@ impl Readers {
             }
             let kept = run.kept_agreement(&agreed.hash);
             let terms = kept.and_then(|kept| Agreement::from_text(&partner, &kept.text));
-            all.push(Tenure { partner, terms, from: number, until: complete_since });
+            all.push(Tenure {
+                partner,
+                terms,
+                from: number,
+                until: complete_since,
+                is_put_back: false,
+            });
         }
-        for AgreementVersion { partner, text, from, until } in versions {
+        for AgreementVersion { partner, text, from, until, is_put_back } in versions {
             // An invalid file lets nobody read.
             if let terms @ Some(_) = Agreement::from_text(&partner, &text) {
-                all.push(Tenure { partner, terms, from, until: until.unwrap_or(u64::MAX) });
+                all.push(Tenure {
+                    partner,
+                    terms,
+                    from,
+                    until: until.unwrap_or(u64::MAX),
+                    is_put_back,
+                });
             }
         }
-        Ok(Self(all))
+        Ok(Self { tenures: all, withdrawals: kept_withdrawals(run.instance, history)? })
     }
 
     /// The partners who could read the release or answer with this id, or downloaded it.
@@ -59,7 +79,7 @@ impl Readers {
         for (number, entry) in numbered(history) {
             match &entry.record {
                 Record::Publication(published) if published.release == release => {
-                    publication = Some((number, &entry.at, &published.charge));
+                    publication = Some((number, &entry.at, published));
                 }
                 Record::Withdrawal(withdrawal) if withdrawal.release == release => {
                     withdrawn_at = number;
@@ -70,28 +90,52 @@ impl Readers {
                 _ => {}
             }
         }
-        let Some((published_at, time, charge)) = publication else { return readers };
+        for kept in self.withdrawals.iter().filter(|kept| kept.withdrawal.release == release) {
+            let Some(first) = &kept.circumstances else { continue };
+            let Some(published) = &first.published else { continue };
+            let readable = published.number..=first.withdrawn.number;
+            readers.extend(first.downloaded_by.iter().cloned());
+            self.add_entitled(&mut readers, (&first.charge, release), &published.at, &readable);
+            // A restore repeats the withdrawal before anybody reads.
+            publication.take_if(|(_, _, known)| known.manifest_hash == kept.manifest_hash);
+        }
+        let Some((published_at, time, Publication { charge, .. })) = publication else {
+            return readers;
+        };
         let charged = history.charged().iter().find(|charged| charged.charge.id == *charge);
         let Some(charge) = charged.map(|charged| &charged.charge) else { return readers };
+        self.add_entitled(&mut readers, (charge, release), time, &(published_at..=withdrawn_at));
+        readers
+    }
+
+    /// Adds those whose agreements gave a release during some entries. A partner's own release has no other reader.
+    fn add_entitled(
+        &self,
+        readers: &mut BTreeSet<String>,
+        (charge, release): (&Charge, &str),
+        published: &str,
+        readable: &RangeInclusive<u64>,
+    ) {
         if is_own(charge, release) {
-            return BTreeSet::from([charge.partner.clone()]);
+            *readers = BTreeSet::from([charge.partner.clone()]);
+            return;
         }
         let overlaps =
-            |tenure: &&Tenure| tenure.until > published_at && tenure.from <= withdrawn_at;
-        for Tenure { partner, terms, .. } in self.0.iter().filter(overlaps) {
+            |tenure: &&Tenure| tenure.until > *readable.start() && tenure.from <= *readable.end();
+        for Tenure { partner, terms, .. } in self.tenures.iter().filter(overlaps) {
             if *partner == charge.partner
-                || terms.as_ref().is_none_or(|terms| covers(terms, charge, time))
+                || terms.as_ref().is_none_or(|terms| covers(terms, charge, published))
             {
                 readers.insert(partner.clone());
             }
         }
-        readers
     }
 
-    /// The last address that any agreement of a partner gave for notices.
+    /// The last address that any agreement of a partner gave for notices. A restore does not make an older one the last.
     pub fn contact(&self, partner: &str) -> Option<String> {
-        let mut newest_first = self.0.iter().rev().filter(|tenure| tenure.partner == partner);
-        newest_first.find_map(|tenure| tenure.terms.as_ref()?.terms.contact.clone())
+        let newest_first = self.tenures.iter().rev().filter(|tenure| tenure.partner == partner);
+        let mut written = newest_first.filter(|tenure| !tenure.is_put_back);
+        written.find_map(|tenure| tenure.terms.as_ref()?.terms.contact.clone())
     }
 }
 

@@ -12,8 +12,9 @@ use ledger::{Download, History, Record};
 use serde::Serialize;
 
 use super::life::{Life, all_lives, lives, own_lives};
-use super::own_releases::is_own;
+use super::own_releases::{OWN_PRODUCT, is_own};
 use super::readers::Readers;
+use super::rights::{WithdrawnRelease, kept_withdrawals};
 use super::visibility::{Sight, visible_releases};
 use crate::publish::read_manifest;
 use crate::run::{Run, Use};
@@ -107,6 +108,32 @@ pub fn all_notices(history: &History) -> Vec<Notice> {
     all
 }
 
+/// The notices of the withdrawals whose publications a restore has lost. Each names its entry in the lost ledger.
+fn lost_notices(kept: &[WithdrawnRelease], history: &History) -> Vec<Notice> {
+    let lost = kept.iter().filter(|withdrawn| !withdrawn.is_published_in(history));
+    let notices = lost.filter_map(|WithdrawnRelease { withdrawal, circumstances, .. }| {
+        let first = circumstances.as_ref().filter(|first| first.published.is_some())?;
+        let (charge, release) = (&first.charge, &withdrawal.release);
+        let product = if is_own(charge, release) { OWN_PRODUCT } else { charge.subject.name() };
+        Some(Notice {
+            entry: first.withdrawn.place,
+            at: first.withdrawn.at.clone(),
+            release: release.clone(),
+            product: product.to_owned(),
+            period: charge.period.clone(),
+            superseded_by: None,
+            reason: withdrawal.reason.clone(),
+        })
+    });
+    notices.collect()
+}
+
+/// Sorts by time first, because the places of lost entries are given again.
+fn oldest_first(mut notices: Vec<Notice>) -> Vec<Notice> {
+    notices.sort_by(|one, other| (&one.at, one.entry).cmp(&(&other.at, other.entry)));
+    notices
+}
+
 /// A partner who is owed a notice.
 #[derive(Clone, Debug, Serialize)]
 #[non_exhaustive]
@@ -149,13 +176,25 @@ impl Run<'_> {
             .into_iter()
             .partition(|notice| self.covers(partner, (&notice.product, &notice.period)));
         others.extend(notices_of_answers(&history));
+        others.extend(lost_notices(&kept_withdrawals(self.instance, &history)?, &history));
         if !others.is_empty() {
             let readers = Readers::read(self, &history)?;
             others.retain(|notice| readers.of(&history, &notice.release).contains(&partner.name));
         }
         all.extend(covered.into_iter().chain(others));
-        all.sort_by_key(|it| it.entry);
-        Ok(all)
+        Ok(oldest_first(all))
+    }
+
+    /// [`all_notices`], and those of the withdrawn releases and answers that a restore has lost.
+    ///
+    /// # Errors
+    /// A fault when the ledger or the record of rights cannot be read.
+    #[doc(hidden)]
+    pub fn notices_for_operator(&self) -> Result<Vec<Notice>> {
+        let history = self.history()?;
+        let mut all = all_notices(&history);
+        all.extend(lost_notices(&kept_withdrawals(self.instance, &history)?, &history));
+        Ok(oldest_first(all))
     }
 
     /// The partners who are owed a notice: all who could read its release or answer at any time, or downloaded it.

@@ -14,12 +14,13 @@ mod observe;
 mod record;
 mod report;
 mod right;
+mod withdrawals;
 
 use std::fs::File;
 
 use error::{Code, Error, Result, io_error};
 use ledger::disk::Patience;
-use ledger::{Done, History, Ledger, Record, Restoration, Step};
+use ledger::{Done, History, Ledger, Record, Restoration, Step, Withdrawal};
 use vault::books::{hold_ledger_with, ledger_error, minute};
 use vault::clock::{Clock, SystemClock};
 use vault::instance::Instance;
@@ -29,6 +30,7 @@ use self::observe::Observed;
 pub(crate) use self::record::AgreementVersion;
 use self::record::{Bookmark, RightsRecord};
 pub use self::report::RestoredRights;
+pub(crate) use self::withdrawals::WithdrawnRelease;
 use super::entry_numbers::{anchored_number, next_number};
 use super::pending_freezes;
 use super::rules::operator;
@@ -86,8 +88,20 @@ pub(crate) fn agreement_versions(
 ) -> Result<(Vec<AgreementVersion>, u64)> {
     let next_entry = next_number(history);
     let mut record = RightsRecord::read(instance)?.unwrap_or_else(|| RightsRecord::new(next_entry));
-    record.note_versions(&observe::agreements(instance)?, next_entry);
+    record.note_versions(&observe::agreements(instance)?, next_entry, false);
     Ok((record.versions, record.versions_since))
+}
+
+/// The withdrawals that the record has; none if the ledger was never restored, because it then has them all.
+pub(crate) fn kept_withdrawals(
+    instance: &Instance,
+    history: &History,
+) -> Result<Vec<WithdrawnRelease>> {
+    if !history.entries().iter().any(|entry| matches!(entry.record, Record::Restoration(_))) {
+        return Ok(Vec::new());
+    }
+    let record = RightsRecord::read(instance)?;
+    Ok(record.iter().flat_map(|record| record.withdrawals_after(0)).cloned().collect())
 }
 
 /// The ledger as its one writer: nothing else is charged or published until it is dropped. Calls `waiting` before it
@@ -247,7 +261,15 @@ impl<'folder> Stored<'folder> {
             newest.extend(record.ended_before_it_began(&agreements));
         }
         pending_freezes::record(instance, ledger, at)?;
-        let enforced = enforce::all(instance, ledger, &newest, &bookmark.mask_key, at)?;
+        let lost = record
+            .withdrawals_after(bookmark.position)
+            .filter(|withdrawn| withdrawn.is_lost_in(ledger.history()))
+            .map(|withdrawn| {
+                let Withdrawal { release, reason, .. } = &withdrawn.withdrawal;
+                format!("{release}, which the backup lacks, stays withdrawn: {reason}")
+            })
+            .collect();
+        let enforced = enforce::all(instance, ledger, &newest, lost, &bookmark.mask_key, at)?;
         if !enforced.has_accounts {
             doubt = doubt.or(Some("the account store cannot be opened"));
         }
@@ -279,9 +301,15 @@ impl<'folder> Stored<'folder> {
         let observed = observe(&bookmark.mask_key)?;
         let (is_first, next_entry_before) = (record.position == 0, record.next_entry);
         let changed = bookmark.changes(&observed)?;
+        // A record in doubt may be older than the copy.
+        let is_put_back = self.is_recovered && record.complete_since < record.position;
         let has_new_version = observed.agreements.as_ref().is_some_and(|agreements| {
             // Nobody knows since when the first ones were in force.
-            record.note_versions(agreements, if is_first { 0 } else { observed.next_entry })
+            record.note_versions(
+                agreements,
+                if is_first { 0 } else { observed.next_entry },
+                is_put_back,
+            )
         });
         if observed.has_ledger {
             record.next_entry = observed.next_entry;

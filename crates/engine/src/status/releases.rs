@@ -5,7 +5,8 @@
 //! span, and the operator does not do without it, (3) the month ended `[run] release_after_days` ago, (4) each of its days
 //! is loaded, skipped or before the first delivery, and none is doubtful or has further files, (5) no delivery is refused, and (6) nothing is frozen, the approvals
 //! are there and the budget allows it. A series needs neither (3) nor (4), and its own charge does not count in (2): it is
-//! due whenever a day is loaded, not doubtful and not drawn.
+//! due whenever a day is loaded, not doubtful and not drawn. The charge of a withdrawn release counts in (2) even if a
+//! restore has lost it.
 
 use std::borrow::Cow;
 use std::cell::OnceCell;
@@ -14,12 +15,14 @@ use std::fmt;
 
 use error::Code;
 use jiff::civil::Date;
-use ledger::{History, Paid, Record, State};
+use ledger::{Charge, History, Paid, Record, State};
 use privacy::Budget;
 use publication::{Period, View};
 use serde::Serialize;
 
 use super::days::Timetable;
+use crate::governance::own_releases::is_own;
+use crate::governance::rights::kept_withdrawals;
 use crate::run::{
     Acknowledged, OWN_PRODUCT, Partner, Run, Series, Standing, absence_in, charges_in_span,
     check_open, kept_until, left_for_products, priced,
@@ -298,7 +301,12 @@ pub fn partners_due(run: &Run<'_>, loads: &Loads) -> Result<Vec<(Partner, Period
             let policy = run.own_policy()?;
             let state =
                 judge.of_days(policy.product(OWN_PRODUCT)?, period, &|_| Ok(ReleaseState::Due))?;
-            if state == ReleaseState::Due && !run.has_charged(&partner, period)? {
+            let was_withdrawn = judge.withdrawn.iter().any(|(charge, release)| {
+                is_own(charge, release)
+                    && charge.partner == partner.name
+                    && charge.period == period.to_string()
+            });
+            if state == ReleaseState::Due && !was_withdrawn && !run.has_charged(&partner, period)? {
                 due.push((partner, period));
             }
         }
@@ -363,6 +371,8 @@ struct Judge<'own> {
     timetable: Timetable<'own>,
     loads: &'own Loads,
     snapshots: BTreeMap<Period, OnceCell<Result<vault::Snapshot>>>,
+    /// The charge and the id of each release that was withdrawn, once the ledger has been restored.
+    withdrawn: Vec<(Charge, String)>,
 }
 
 impl<'own> Judge<'own> {
@@ -374,7 +384,31 @@ impl<'own> Judge<'own> {
     ) -> Result<Self> {
         let snapshots =
             vault.periods()?.into_iter().map(|period| (period, OnceCell::new())).collect();
-        Ok(Self { run, vault, history, timetable: Timetable::of(run, vault), loads, snapshots })
+        let withdrawn = kept_withdrawals(run.instance, history)?
+            .into_iter()
+            .filter_map(|kept| Some((kept.circumstances?.charge, kept.withdrawal.release)))
+            .collect();
+        let timetable = Timetable::of(run, vault);
+        Ok(Self { run, vault, history, timetable, loads, snapshots, withdrawn })
+    }
+
+    /// As [`paid`], but it also knows a withdrawn release whose charge a restore has lost.
+    fn paid(&self, own: &ProductPolicy, period: Period) -> Option<ReleaseState> {
+        let was_withdrawn = self.withdrawn.iter().any(|(charge, _)| {
+            charge.subject == own.product.name
+                && charge.period.parse().is_ok_and(|month| own.schedule.since(month) == period)
+        });
+        match paid(self.run, self.history, own, period) {
+            // The operator decides whether a series begins again, for the sake of its later days.
+            None | Some(ReleaseState::Restored) if was_withdrawn => {
+                Some(if own.product.is_series() {
+                    ReleaseState::Restored
+                } else {
+                    ReleaseState::Withdrawn
+                })
+            }
+            state => state,
+        }
     }
 
     /// The state of a product that its month goes without. Days that are still coming may bring what it lacks.
@@ -419,7 +453,7 @@ impl<'own> Judge<'own> {
 
     /// The state of a product that is measured once for its month.
     fn of_month(&self, own: &ProductPolicy, period: Period) -> Result<ReleaseState> {
-        if let Some(state) = paid(self.run, self.history, own, period) {
+        if let Some(state) = self.paid(own, period) {
             return Ok(state);
         }
         self.of_days(own, period, &|is_coming| self.ready(own, period, is_coming))
@@ -526,10 +560,8 @@ impl<'own> Judge<'own> {
         let is_coming =
             |day: &Date| self.loads.coming.get("events").is_some_and(|it| it.contains(day));
         let sealed = period.days().filter(|it| *it != today && (is_loaded(it) || is_coming(it)));
-        let (paid, series) = (
-            paid(self.run, self.history, own, period),
-            Series::of(self.history, own.product.name, period),
-        );
+        let (paid, series) =
+            (self.paid(own, period), Series::of(self.history, own.product.name, period));
         let undrawn = match &series {
             Some(series) => series.undrawn(sealed),
             None => sealed.collect(),

@@ -3,7 +3,7 @@
 use std::fmt::Write;
 
 use clap::Args;
-use engine::run::{Addressee, Compared, Inbox, Life, Stage, all_lives, all_notices, read_ledger};
+use engine::run::{Addressee, Compared, Inbox, Life, Stage, all_lives, read_ledger};
 use error::{Code, Error, Result};
 use planning::policy::Policy;
 use publication::ALL;
@@ -151,7 +151,7 @@ pub fn show(instance: &Instance, id: &str, output: &Output) -> Result<()> {
 pub fn list_notices(instance: &Instance, policy: &Policy, output: &Output) -> Result<()> {
     let (value, text) = with_run(instance, policy, |run| {
         let (mut value, mut text) = (Vec::new(), String::new());
-        for notice in all_notices(&*run.history()?) {
+        for notice in run.notices_for_operator()? {
             let _ = writeln!(text, "{notice}");
             let to = run.addressees(&notice)?;
             for Addressee { partner, contact, .. } in &to {

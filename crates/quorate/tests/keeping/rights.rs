@@ -256,6 +256,54 @@ fn notices_go_to_whoever_could_read_at_any_time() {
 }
 
 #[test]
+fn a_restore_keeps_the_notices_with_their_recipients_and_newest_addresses() {
+    let world = World::with_partners(&["moved"]);
+    world.add_officers();
+    world.done("backup before");
+    world.edit("data/agreements/moved.toml", "moved@", "new@");
+    world.partner("unsaved", "");
+    let lost = world.release("presence");
+    for id in [RELEASE, lost.as_str()] {
+        world.done(&format!("release withdraw {id} --by olga --reason leak"));
+    }
+    world.partner("came-after", "");
+    let mut expected = addressed(&["moved", "unsaved"]);
+    expected[0]["contact"] = json!("new@example.org");
+    for restores in 0..3 {
+        assert_eq!(world.done("release notices").as_array().unwrap().len(), 2, "{restores}");
+        assert_eq!(world.owed(RELEASE), expected, "{restores}");
+        assert_eq!(world.owed(&lost), expected, "{restores}");
+        world.restored("before", NEWEST);
+    }
+}
+
+#[test]
+fn the_nightly_run_does_not_make_again_a_withdrawn_release_that_a_restore_lost() {
+    let world = World::with_partners(&[]);
+    world.add_officers();
+    let settings = fs::read_to_string(world.path("data/quorate.toml")).unwrap();
+    let schedule = "[run]\nrelease_from = \"2026-10\"\n";
+    fs::write(world.path("data/quorate.toml"), format!("{settings}\n{schedule}")).unwrap();
+    let is_withdrawn = |product: &str| {
+        let status: Value = serde_json::from_slice(&world.attempt("status").stdout).unwrap();
+        let mut releases = status["releases"].as_array().unwrap().iter();
+        releases.find(|release| release["product"] == product).unwrap()["state"] == "withdrawn"
+    };
+    world.done("backup before");
+    let lost = world.release("presence");
+    assert!(!is_withdrawn("presence"));
+    world.done(&format!("release withdraw {lost} --by olga --reason leak"));
+    let repeated = world.restored("before", NEWEST)["repeated"].take();
+    assert_eq!(repeated, json!([format!("{lost}, which the backup lacks, stays withdrawn: leak")]));
+    assert_eq!(["presence", "residents"].map(is_withdrawn), [true, false]);
+    // The operator may still measure it, and a later backup has nothing to be told.
+    world.release("presence");
+    assert!(!is_withdrawn("presence"));
+    world.done("backup after");
+    assert_eq!(world.restored("after", NEWEST)["repeated"], json!([]));
+}
+
+#[test]
 fn an_officer_confirms_a_token_for_an_officer_and_the_check_says_what_partners_may_ask() {
     let world = World::with_partners(&["reader"]);
     world.add_officers();

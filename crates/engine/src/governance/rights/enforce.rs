@@ -30,10 +30,13 @@ pub(super) struct Enforced {
 }
 
 /// Enforces the `newest` state of some rights. A second call changes nothing.
+///
+/// `lost` names the withdrawals that hold although the folder has nothing to withdraw.
 pub(super) fn all(
     instance: &Instance,
     ledger: &mut Ledger,
     newest: &[Right],
+    lost: Vec<String>,
     mask_key: &str,
     at: &str,
 ) -> Result<Enforced> {
@@ -48,7 +51,7 @@ pub(super) fn all(
         accounts,
         mask_key,
         at,
-        repeated: Vec::new(),
+        repeated: lost,
     };
     // An officer's withdrawal comes before the corrections, so that it keeps its own reason.
     let (corrections, others): (Vec<_>, Vec<_>) =

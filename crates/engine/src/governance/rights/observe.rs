@@ -1,6 +1,6 @@
 //! Reads the rights that a data folder has now. Proof: ../rights.md.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 
@@ -10,8 +10,9 @@ use ledger::{BOTH, Change, Charge, ChargeId, Done, History, Publication, Record}
 use planning::party::of_access;
 use vault::instance::{Instance, listed};
 
-use super::right::{Correction, OfficerState, Right, WithdrawnRelease};
-use crate::governance::entry_numbers::next_number;
+use super::right::{Correction, OfficerState, Right};
+use super::withdrawals::{Circumstances, Moment, WithdrawnRelease};
+use crate::governance::entry_numbers::{next_number, numbered};
 use crate::governance::own_releases::is_version_of;
 use crate::governance::pending_freezes;
 
@@ -54,20 +55,36 @@ impl Observed {
         let mut published = Vec::<(&Charge, &Publication)>::new();
         let mut removals = BTreeMap::<&String, Option<String>>::new();
         let mut rights = Vec::new();
-        for entry in history.entries() {
+        let mut publications = BTreeMap::<&ChargeId, Moment>::new();
+        let mut downloads = BTreeMap::<&String, BTreeSet<&String>>::new();
+        for (number, entry) in numbered(history) {
+            let moment = || Moment { number, place: entry.place, at: entry.at.clone() };
             match &entry.record {
                 Record::Charge(charge) => drop(charges.insert(&charge.id, charge)),
                 Record::Hold(held) => drop(manifests.insert(&held.charge, &held.manifest_hash)),
                 Record::Publication(release) => {
                     manifests.insert(&release.charge, &release.manifest_hash);
+                    publications.insert(&release.charge, moment());
                     let Some(&charge) = charges.get(&release.charge) else { continue };
                     rights.extend(correction(charge, release, &published));
                     published.push((charge, release));
                 }
+                Record::Download(download) => {
+                    downloads.entry(&download.release).or_default().insert(&download.partner);
+                }
                 Record::Withdrawal(withdrawal) => {
                     let Some(&hash) = manifests.get(&withdrawal.charge) else { continue };
+                    let downloaded_by = downloads.remove(&withdrawal.release).unwrap_or_default();
+                    let circumstances =
+                        charges.get(&withdrawal.charge).map(|&charge| Circumstances {
+                            charge: charge.clone(),
+                            published: publications.remove(&withdrawal.charge),
+                            withdrawn: moment(),
+                            downloaded_by: downloaded_by.into_iter().cloned().collect(),
+                        });
                     let (manifest_hash, withdrawal) = (hash.clone(), withdrawal.clone());
-                    rights.push(Right::Withdrawal(WithdrawnRelease { manifest_hash, withdrawal }));
+                    let withdrawn = WithdrawnRelease { manifest_hash, withdrawal, circumstances };
+                    rights.push(Right::Withdrawal(Box::new(withdrawn)));
                 }
                 Record::Step(step) if step.done == Done::Frozen => {
                     let is_lifted = decisions.approvals_of(step) >= BOTH;

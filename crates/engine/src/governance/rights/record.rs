@@ -14,6 +14,7 @@ use vault::keys::random_name;
 use super::observe::Observed;
 use super::report::RestoredRights;
 use super::right::{AGREEMENT, Right};
+use super::withdrawals::WithdrawnRelease;
 
 const RECORD: &str = "rights.json";
 const BOOKMARK: &str = "rights-seen.json";
@@ -47,6 +48,9 @@ pub(crate) struct AgreementVersion {
     pub from: u64,
     /// The first entry after its end.
     pub until: Option<u64>,
+    /// Whether a restore brought it back, so that it is not the operator's last word.
+    #[serde(default)]
+    pub is_put_back: bool,
 }
 
 /// What a data folder knows of the record. Its backups hold it.
@@ -94,10 +98,15 @@ impl RightsRecord {
         self.position = now.max(self.position.max(of_folder).saturating_add(1));
     }
 
-    /// Enters rights at the present position, unless it has them in this state.
+    /// Enters rights at the present position, unless it has them in this state. A withdrawal that is repeated keeps its
+    /// first circumstances.
     pub fn enter(&mut self, changed: &[Right]) {
         for right in changed {
-            if self.rights.get(&right.name()).is_none_or(|known| known.right != *right) {
+            let is_known = self.rights.get(&right.name()).is_some_and(|known| match &known.right {
+                Right::Withdrawal(first) if first.circumstances.is_some() => true,
+                state => state == right,
+            });
+            if !is_known {
                 let positioned = Positioned { position: self.position, right: right.clone() };
                 self.rights.insert(right.name(), positioned);
             }
@@ -111,6 +120,14 @@ impl RightsRecord {
         wanted.map(|known| known.right.clone()).collect()
     }
 
+    /// The withdrawals that it entered after a position.
+    pub fn withdrawals_after(&self, position: u64) -> impl Iterator<Item = &WithdrawnRelease> {
+        self.rights.values().filter_map(move |known| match &known.right {
+            Right::Withdrawal(withdrawn) if known.position > position => Some(&**withdrawn),
+            _ => None,
+        })
+    }
+
     /// For a copy that is older than the record: its agreements that had ended when the record began.
     pub fn ended_before_it_began(&self, agreements: &BTreeMap<String, String>) -> Vec<Right> {
         let partners = agreements.keys().cloned();
@@ -122,14 +139,25 @@ impl RightsRecord {
     pub fn note_unseen_versions(&mut self, agreements: &BTreeMap<String, String>, number: u64) {
         for (partner, text) in agreements.clone() {
             if !self.versions.iter().any(|known| known.partner == partner && known.text == text) {
-                let version = AgreementVersion { partner, text, from: 0, until: Some(number) };
+                let version = AgreementVersion {
+                    partner,
+                    text,
+                    from: 0,
+                    until: Some(number),
+                    is_put_back: false,
+                };
                 self.versions.insert(0, version);
             }
         }
     }
 
     /// Closes the versions that are not among the present `agreements`, opens the new ones, and says whether there were any.
-    pub fn note_versions(&mut self, agreements: &BTreeMap<String, String>, number: u64) -> bool {
+    pub fn note_versions(
+        &mut self,
+        agreements: &BTreeMap<String, String>,
+        number: u64,
+        is_put_back: bool,
+    ) -> bool {
         let (mut new, mut has_closed) = (agreements.clone(), false);
         for version in self.versions.iter_mut().filter(|version| version.until.is_none()) {
             if new.get(&version.partner) == Some(&version.text) {
@@ -144,6 +172,7 @@ impl RightsRecord {
             text,
             from: number,
             until: None,
+            is_put_back,
         }));
         has_closed || has_opened
     }

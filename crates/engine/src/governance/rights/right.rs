@@ -3,8 +3,10 @@
 use std::collections::BTreeMap;
 
 use access::AccountState;
-use ledger::{Step, Withdrawal};
+use ledger::Step;
 use serde::{Deserialize, Serialize};
+
+use super::withdrawals::WithdrawnRelease;
 
 /// Something that decides who may read or decide what.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
@@ -26,7 +28,7 @@ pub(super) enum Right {
         step: Step,
         is_lifted: bool,
     },
-    Withdrawal(WithdrawnRelease),
+    Withdrawal(Box<WithdrawnRelease>),
     Correction(Correction),
 }
 
@@ -40,13 +42,6 @@ pub(super) struct OfficerState {
     pub nominated: Option<String>,
     /// Who ended the last appointment and why, unless a new one followed.
     pub removal: Option<String>,
-}
-
-/// A release is known by the digest of its manifest, because after a restore another may get its id.
-#[derive(Clone, PartialEq, Serialize, Deserialize)]
-pub(super) struct WithdrawnRelease {
-    pub manifest_hash: String,
-    pub withdrawal: Withdrawal,
 }
 
 /// A release that replaced the earlier ones of its month.
