@@ -486,7 +486,7 @@ impl<'door> Load<'door> {
         let came: BTreeSet<Date> = came.map(|it| it.1).collect();
         if !came.is_empty() {
             told.push(format!(
-                "customers: {} numbers were excluded when earlier days were loaded, but now belong to people who \
+                "customers: {} numbers and accounts were excluded when earlier days were loaded, but now belong to people who \
                  are counted; their rows for these days are missing until {}",
                 self.people.moved.numbers,
                 remedy(&came)
