@@ -37,6 +37,9 @@ USE_BY_HOUR = np.array(
 )
 # The share of sessions at a place that each of its usual masts serves; the last share goes to a random, farther mast.
 SERVING = [0.75, 0.14, 0.07, 0.035, 0.005]
+# The same with --even. A mast may have several of these shares, so that two masts get a half each, or three a third.
+SERVING_EVENLY = [*(0.995 * np.array([2, 1, 1, 2]) / 6), 0.005]
+EVEN_MASTS = np.array([[0, 0, 1, 1, 0], [0, 1, 1, 2, 0]])
 
 
 def zone(points: Array, level: str) -> Array:
@@ -79,7 +82,7 @@ def network(options: Namespace) -> Array:
 def lives(options: Namespace) -> tuple[pd.DataFrame, pd.DataFrame]:
     """People and their stops. A person draws each day from a few diaries; a worker's have one commute."""
     rng, count, days = np.random.default_rng([options.seed, 1]), options.people, options.days
-    rows = pd.read_csv(options.diaries).assign(point=lambda it: it.x + 1j * it.y)
+    rows = pd.read_csv(options.diaries).assign(point=lambda it: options.distances * (it.x + 1j * it.y))
     book = rows.groupby("diary").agg(weight=("weight", "first"), weekend=("weekend", "first"), stops=("kind", "size"))
     commute, at_work = np.zeros(len(book), complex), rows[rows.kind == "work"]
     commute[at_work.diary] = at_work.point
@@ -127,7 +130,16 @@ def lives(options: Namespace) -> tuple[pd.DataFrame, pd.DataFrame]:
     # A commuter works 500 m or more from home, on two working days of five or more.
     commutes = (np.bincount(person, goes) >= 0.4 * (np.arange(days) % 7 < 5).sum()) & (abs(way) >= 500)
     people = pd.DataFrame({"home": home, "work": home + way, "commutes": commutes})
-    return people, table[table.start < days * DAY].reset_index(drop=True)
+    table = table[table.start < days * DAY].reset_index(drop=True)
+    return people, slowed(table) if options.slow else table
+
+
+def slowed(stops: pd.DataFrame) -> pd.DataFrame:
+    """Trips take twice as long, as far as the stops at their ends can spare the time. Every stay remains one."""
+    takes = np.r_[(stops.start.values[1:] - stops.end.values[:-1]).clip(0), 0]
+    spare = (stops.end - stops.start - 15).clip(lower=0) / 3
+    later, earlier = np.minimum(np.roll(takes, 1) / 2, spare), np.minimum(takes / 2, spare)
+    return stops.assign(start=stops.start + later, end=stops.end - earlier)
 
 
 def whereabouts(stops: pd.DataFrame, person: Array, minute: Array) -> tuple[Array, Array]:
@@ -151,6 +163,10 @@ def events(
 
     places, place = np.unique(point, return_inverse=True)
     usual = np.column_stack([served(places, it * options.pingpong) for it in (0.15, 0.5, 0.5, 0.5, 0.5)])
+    serving = SERVING_EVENLY if options.even else SERVING
+    if options.even:
+        nearest = tree.query(plane(places), 3)[1]
+        usual = np.take_along_axis(nearest, rng.choice(EVEN_MASTS, len(places)), 1)
     way, bow = np.roll(point, -1) - point, rng.normal(0, 0.2, len(point))
     # Coupled: heavy users travel more, and a phone is 1.5 times as busy away from home and 3 times on the way.
     link, away, moving = (0.3, 1.5, 3) if options.coupled else (0, 1, 1)
@@ -172,10 +188,10 @@ def events(
     for day in range(options.days):
         person, minute = sessions(day, count * options.events / options.burst / kept_share)
         size = rng.geometric(1 / options.burst, len(person))
-        person, minute, choice = (it.repeat(size) for it in (person, minute, rng.choice(5, len(size), p=SERVING)))
+        person, minute, choice = (it.repeat(size) for it in (person, minute, rng.choice(5, len(size), p=serving)))
         minute += (ranks(size) > 0) * rng.lognormal(np.log(2), 1.3, len(minute))
         changes = rng.random(len(choice)) < 0.3
-        choice[changes] = rng.choice(5, changes.sum(), p=SERVING)
+        choice[changes] = rng.choice(5, changes.sum(), p=serving)
         at, done = whereabouts(stops, person, minute)
         mast, stray, moves = usual[place[at], choice], choice == 4, done > 0
         mast[stray] = served(point[at[stray]], 1.5 * options.pingpong)
@@ -340,6 +356,9 @@ def arguments(description: str, *paths: str) -> ArgumentParser:
     parser.add_argument("--pingpong", type=float, default=1, help="scales how far a serving mast may be")
     parser.add_argument("--spacing", type=float, default=1, help="scales the distance between masts")
     parser.add_argument("--habits", type=int, default=8, help="diaries a person has for each kind of day")
+    parser.add_argument("--slow", action="store_true", help="trips take up to twice as long")
+    parser.add_argument("--distances", type=float, default=1, help="scales the lengths of trips, and not their times")
+    parser.add_argument("--even", action="store_true", help="a place's two or three nearest masts serve it equally")
     return parser
 
 

@@ -75,6 +75,8 @@ def real_times(options: Namespace, count: int) -> Iterator[tuple[Array, Array]]:
 
 
 def replace(options: Namespace) -> None:
+    if options.even:
+        sys.exit("--even needs the events of diaries.py, and this script replaces them. Leave it out.")
     real, rng = real_radio(options) if options.radio else None, np.random.default_rng(2)
 
     def events(

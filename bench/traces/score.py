@@ -295,6 +295,8 @@ def lives(options: Namespace) -> tuple[pd.DataFrame, pd.DataFrame]:
     def dealt(file: Path) -> Array:
         return rng.permutation(np.resize(pd.read_csv(file).life.unique(), options.people))
 
+    if options.times and options.even or options.stops and (options.slow or options.distances != 1):
+        sys.exit("--even changes only generated events, and --slow and --distances only diaries. Leave them out.")
     if options.times:
         times, phones = pd.read_csv(options.times), dealt(options.times)
         rates = times[times.minute < options.days * DAY].groupby("life").size() / options.days
