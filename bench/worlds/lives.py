@@ -1,8 +1,8 @@
-"""Writes raw files for people whose true stays are known: travel diaries, in a model town or in Leeds."""
+"""Writes raw files for people whose true stays are known: in a model town, in Leeds or in a generated city."""
 
 import importlib
 import sys
-from argparse import Namespace
+from argparse import ArgumentParser, Namespace
 from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
@@ -12,11 +12,12 @@ import numpy as np
 import pandas as pd
 from scipy.spatial import cKDTree
 
-sys.path += [str(Path(__file__).parents[1] / folder) for folder in ("diaries", "leeds", ".")]
+sys.path += [str(Path(__file__).parents[1] / folder) for folder in ("diaries", "leeds", "cities", ".")]
 diaries: Any = importlib.import_module("diaries")
 replay: Any = importlib.import_module("score_replay")
 leeds: Any = importlib.import_module("world")
 traces: Any = importlib.import_module("traces.score")
+city: Any = importlib.import_module("city")
 
 LEEDS_ADULTS = 632_000
 SECTORS = Path(__file__).parents[2] / "crates/reference/pack/sectors.csv.gz"
@@ -36,6 +37,14 @@ class Lives:
     init: list[str]
     sectors: Callable[[np.ndarray], pd.DataFrame] | None = None
     workplace_m: float = 0
+
+
+def arguments(*paths: str) -> ArgumentParser:
+    """The options of a world in one month, after some paths."""
+    parser: ArgumentParser = replay.arguments(*paths)
+    traces.add_arguments(parser)
+    parser.set_defaults(days_before=0, rise=1)
+    return parser
 
 
 def write_events(folder: Path, options: Namespace, people: pd.DataFrame, stops: pd.DataFrame) -> None:
@@ -89,6 +98,14 @@ def by_postcodes(raw: Path, people: pd.DataFrame, stops: pd.DataFrame) -> Lives:
         [],
         lambda points: sectors.iloc[sector_of(points)],
     )
+
+
+def in_city(folder: Path, options: Namespace, _data: Path) -> Lives:
+    """The city has its own lives and phones, and always one week."""
+    made = city.make(options.seed, options.people, options.events)
+    city.write(made, folder / "raw")
+    diaries.degrees = city.degrees
+    return by_postcodes(folder / "raw", made.people, made.stops)
 
 
 def in_leeds(folder: Path, options: Namespace, data: Path) -> Lives:

@@ -37,6 +37,11 @@ WORLDS = {
     "fresh-diaries-48": "diaries --events 48 --people 30000 --days 14 --seed 31 --burst 4 --pingpong 1.5 --spacing 1.3",
     "fresh-leeds-24": "leeds --events 24 --people 90000 --days 7 --seed 32 --spacing 0.7 --burst 3",
     "fresh-diaries-200": "diaries --events 200 --people 16000 --days 7 --seed 33 --coupled --habits 3",
+    "fresh-slow-12": "diaries --events 12 --people 40000 --days 14 --seed 35 --slow",
+    "fresh-slow-48": "diaries --events 48 --people 30000 --days 7 --seed 36 --slow",
+    "fresh-short-48": "diaries --events 48 --people 30000 --days 7 --seed 37 --distances 0.3",
+    "fresh-even-48": "diaries --events 48 --people 30000 --days 7 --seed 38 --even",
+    "other-city-24": "city --events 24 --people 100000 --days 7 --seed 1",
     "other-postcodes-12": "leeds --events 12 --people 100000 --days 14 --seed 34 --postcodes --pingpong 1.5",
     "sparse-diaries-5": "diaries --events 5 --people 40000 --days 14 --seed 51",
     "phones-students": "diaries --people 30000 --days 14 --seed 52 --district-km 2.5 --own "
@@ -98,15 +103,15 @@ def make(program: Path, data: Path, world: Path, scratch: Path) -> None:
             shutil.copy(september, world / "cells-before.csv")
         return
     words = [str(data / word) if word.endswith(".csv") else word for word in words]
-    parser = lives.replay.arguments("diaries")
-    lives.traces.add_arguments(parser)
-    parser.add_argument("--days-before", type=int, default=0, choices=[0, 8, 15], help="in the earlier month")
-    parser.add_argument("--rise", type=float, default=1, help="how many times as many people go out afterwards")
+    parser = lives.arguments("diaries")
+    parser.add_argument("--days-before", type=int, choices=[0, 8, 15], help="in the earlier month")
+    parser.add_argument("--rise", type=float, help="how many times as many people go out afterwards")
     parser.add_argument("--postcodes", action="store_true", help="Leeds by postcodes instead of census areas")
     options = parser.parse_args([str(data / "diaries/nhts2022.csv.gz"), *words])
     if options.days_before:
         lives.diaries.FIRST_DAY = pd.Timestamp("2026-12-01") - pd.Timedelta(days=options.days_before)
-    lived = {"diaries": lives.in_model_town, "leeds": lives.in_leeds}[kind](scratch, options, data)
+    write = {"diaries": lives.in_model_town, "leeds": lives.in_leeds, "city": lives.in_city}[kind]
+    lived = write(scratch, options, data)
     folder = ["--config", str(scratch / "data/quorate.toml")]
     quorate("init", scratch / "data", *lived.init)
     own_zones = add_zones(lambda *words: quorate(*folder, *words), lived)
