@@ -14,7 +14,7 @@ pub(crate) enum Purpose {
     Idle,
     WrongEvent,
     WrongPage,
-    Cell,
+    Mast,
     Phone,
     Habit,
     Taste,
@@ -26,6 +26,7 @@ pub(crate) enum Purpose {
     Late,
     Spot,
     Variety,
+    Antenna,
 }
 
 /// The stream of `purpose` for the thing named by `a` and `b`.
@@ -43,7 +44,7 @@ pub(crate) fn number(seed: u64, purpose: Purpose, a: u64, b: u64) -> u64 {
         Purpose::Web => 4,
         Purpose::Idle => 40,
         Purpose::WrongEvent => 5,
-        Purpose::Cell => 6,
+        Purpose::Mast => 6,
         Purpose::Phone => 41,
         Purpose::Habit => 7,
         Purpose::Taste => 8,
@@ -56,6 +57,7 @@ pub(crate) fn number(seed: u64, purpose: Purpose, a: u64, b: u64) -> u64 {
         Purpose::Late => 15,
         Purpose::Spot => 16,
         Purpose::Variety => 17,
+        Purpose::Antenna => 18,
     };
     mix(mix(mix(seed ^ purpose) ^ a) ^ b)
 }

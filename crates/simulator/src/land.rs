@@ -1,5 +1,6 @@
-//! Where customers live and cells are located: whole postcode areas from the origin outwards.
+//! Where customers live and masts stand: whole postcode areas from the origin outwards.
 
+mod antennas;
 mod spots;
 
 use std::collections::BTreeMap;
@@ -12,6 +13,8 @@ use reference::{
 use crate::chance::{self, Purpose, stream, whole};
 use crate::error::SimulateError;
 use crate::settings::{Spread, World};
+use antennas::Antennas;
+pub(crate) use antennas::{ANTENNAS, BEAM_WIDTH};
 pub(crate) use spots::{SPOTS, Serving};
 
 /// The operator's share of residents.
@@ -23,8 +26,8 @@ const MARKET_SHARE_MOST: f64 = 0.5;
 /// The areas are enough when they would hold this share of the customers, and too many above it.
 const FULL: (f64, f64) = (0.95, 1.08);
 
-/// One cell for so many postcodes: denser where people are.
-const POSTCODES_PER_CELL: u32 = 45;
+/// One mast for so many postcodes: denser where people are.
+const POSTCODES_PER_MAST: u32 = 45;
 
 /// 500 m: shorter than a district is wide.
 const STEP_M: f64 = 500.0;
@@ -32,15 +35,16 @@ const STEP_M: f64 = 500.0;
 /// 7 km: a denser place that lies further away is another town.
 const TOWN_M: f64 = 7_000.0;
 
-/// A radio cell.
+/// A mast, whose antennas are radio cells.
 #[derive(Clone, Debug)]
-pub(crate) struct Cell {
+pub(crate) struct Mast {
     pub lat: f64,
     pub lon: f64,
     /// Number of the district in which its position lies.
     pub district: u16,
     /// Taken down before the first day.
     pub retired: bool,
+    pub antennas: Antennas,
 }
 
 /// The operator's country.
@@ -50,10 +54,10 @@ pub(crate) struct Land {
     pub areas: Vec<String>,
     /// Sector number and customers who live there.
     pub homes: Vec<(u16, u32)>,
-    pub cells: Vec<Cell>,
-    /// For each of `homes`: its live cells.
-    pub cells_of_home: Vec<std::ops::Range<u32>>,
-    /// For each of `homes`: the usual cells of each of its spots.
+    pub masts: Vec<Mast>,
+    /// For each of `homes`: its live masts.
+    pub masts_of_home: Vec<std::ops::Range<u32>>,
+    /// For each of `homes`: the usual masts of each of its spots.
     spots: Vec<spots::Spots>,
     /// The point of each home's sector: latitude, longitude.
     points: Vec<(f64, f64)>,
@@ -64,11 +68,11 @@ pub(crate) struct Land {
     pub stadium: u32,
     /// For each of `homes`: the middle of its town.
     town_centres: Vec<u32>,
-    /// For each cell: whether nobody is to be counted there.
+    /// For each mast: whether nobody is to be counted there.
     pub shut: Vec<bool>,
-    /// For each cell, the district in which people are counted there; none at a shut one.
+    /// For each mast, the district in which people are counted there; none at a shut one.
     counted: Vec<Option<u16>>,
-    /// A cell that was taken down before the first day; every land of more than a few cells has one.
+    /// A cell that was taken down before the first day; every land of more than a few masts has one.
     pub retired: Option<u32>,
     /// Sensitive places: latitude, longitude.
     pub sensitive: Vec<(f64, f64)>,
@@ -113,16 +117,27 @@ impl Land {
             .unwrap_or(to)
     }
 
+    /// The number of the cell that is an antenna of a mast.
+    pub fn cell(&self, mast: u32, antenna: u32) -> u32 {
+        mast + antenna * u32::try_from(self.masts.len()).unwrap_or_default()
+    }
+
+    /// The position in `masts` of a cell's mast.
+    pub fn mast_of(&self, cell: u32) -> usize {
+        usize::try_from(cell).unwrap_or_default() % self.masts.len().max(1)
+    }
+
     /// The district in which people at a cell are counted; none where nobody is.
     pub fn counted_in(&self, cell: u32) -> Option<u16> {
-        usize::try_from(cell).ok().and_then(|at| self.counted.get(at).copied())?
+        self.counted.get(self.mast_of(cell)).copied()?
     }
 
     /// A usual cell of the spot that an account has at a place, all month.
     pub fn cell_at(&self, seed: u64, (account, place): (u32, u32), serving: Serving) -> u32 {
         let spot = spot_draw(seed, account, place);
         let spots = usize::try_from(place).ok().and_then(|at| self.spots.get(at));
-        spots.map_or(0, |it| serving.cell(it, spot))
+        let (mast, antenna) = spots.map_or((0, 0), |it| serving.mast_and_antenna(it, spot));
+        self.cell(mast, antenna)
     }
 
     /// The latitude and longitude of all spots, [`SPOTS`] for each home.
@@ -133,11 +148,11 @@ impl Land {
     /// A live cell over 10 km from all that serve the place of another; none when the land is too small, or nobody is counted there.
     pub fn far_from(&self, cell: u32, number: u32) -> Option<u32> {
         // Rows at a sensitive place are dropped: then nothing would show that the other is wrong.
-        let at = usize::try_from(cell).ok().filter(|at| self.shut.get(*at) == Some(&false))?;
-        let here = self.cells.get(at)?;
-        let count = u32::try_from(self.cells.len()).unwrap_or(u32::MAX).max(1);
+        let at = Some(self.mast_of(cell)).filter(|at| self.shut.get(*at) == Some(&false))?;
+        let here = self.masts.get(at)?;
+        let count = u32::try_from(self.masts.len()).unwrap_or(u32::MAX).max(1);
         (0..64).map(|step| number.wrapping_add(step * 7_919) % count).find(|&at| {
-            let there = usize::try_from(at).ok().and_then(|at| self.cells.get(at));
+            let there = usize::try_from(at).ok().and_then(|at| self.masts.get(at));
             let open = usize::try_from(at).ok().and_then(|at| self.shut.get(at)) == Some(&false);
             let far = there.is_some_and(|it| {
                 let away_m = distance_m((here.lat, here.lon), (it.lat, it.lon));
@@ -190,7 +205,7 @@ impl Land {
         // Whole areas never hold exactly so many: all are made a little denser or thinner.
         let homes = apportion(&homes, wanted / filled, world.subscribers);
         let atlas = Atlas::new(geography);
-        let (cells, cells_of_home) = cells(world, geography, &atlas, &homes);
+        let (masts, masts_of_home) = masts(world, geography, &atlas, &homes);
         let point = |home: &(u16, u32)| {
             let sector = geography.sectors.get(usize::from(home.0));
             sector.map_or((0.0, 0.0), |it| (it.lat, it.lon))
@@ -203,15 +218,15 @@ impl Land {
             near.and_then(|it| it.get(rank).copied()).unwrap_or(home)
         };
         let (centre, stadium) = (neighbour(largest, 1), neighbour(largest, 3));
-        let (sensitive, shut) = sensitive(world, &cells, &atlas);
-        let counted = cells.iter().zip(&shut).map(|(it, shut)| (!shut).then_some(it.district));
+        let (sensitive, shut) = sensitive(world, &masts, &atlas);
+        let counted = masts.iter().zip(&shut).map(|(it, shut)| (!shut).then_some(it.district));
         let counted = counted.collect();
-        let retired = (0..).zip(&cells).find(|it| it.1.retired).map(|it| it.0);
+        let retired = (0..).zip(&masts).find(|it| it.1.retired).map(|it| it.0);
         let land = Self {
             areas,
             homes,
-            cells,
-            cells_of_home,
+            masts,
+            masts_of_home,
             spots: Vec::new(),
             town_centres: Vec::new(),
             points,
@@ -331,36 +346,38 @@ fn apportion(homes: &[(u16, f64)], scale: f64, total: u32) -> Vec<(u16, u32)> {
     shares.into_iter().map(|it| (it.0, it.1)).collect()
 }
 
-fn cells(
+fn masts(
     world: &World,
     geography: &Geography,
     atlas: &Atlas,
     homes: &[(u16, u32)],
-) -> (Vec<Cell>, Vec<std::ops::Range<u32>>) {
-    let mut cells: Vec<Cell> = Vec::new();
+) -> (Vec<Mast>, Vec<std::ops::Range<u32>>) {
+    let mut masts: Vec<Mast> = Vec::new();
     let mut ranges = Vec::with_capacity(homes.len());
     for &(sector, _) in homes {
         let Some(home) = geography.sectors.get(usize::from(sector)) else { continue };
-        let mut rng = stream(world.seed, Purpose::Cell, u64::from(sector), 0);
-        let first = u32::try_from(cells.len()).unwrap_or_default();
-        let count = 2 + home.postcodes / POSTCODES_PER_CELL;
+        let mut rng = stream(world.seed, Purpose::Mast, u64::from(sector), 0);
+        let first = u32::try_from(masts.len()).unwrap_or_default();
+        let count = 2 + home.postcodes / POSTCODES_PER_MAST;
         for _ in 0..count {
             let (lat, lon) = (home.lat + jitter(&mut rng), home.lon + jitter(&mut rng) * 1.7);
             let near = atlas.sector(lat, lon).unwrap_or(sector);
             let district = geography.sectors.get(usize::from(near)).map_or(0, |it| it.district);
-            cells.push(Cell { lat, lon, district, retired: false });
+            let antennas = Antennas::of(world.seed, masts.len());
+            masts.push(Mast { lat, lon, district, retired: false, antennas });
         }
         ranges.push(first..first + count);
         if rng.f64() < 0.05 {
-            cells.push(Cell {
+            masts.push(Mast {
                 lat: home.lat,
                 lon: home.lon,
                 district: home.district,
                 retired: true,
+                antennas: Antennas::of(world.seed, masts.len()),
             });
         }
     }
-    (cells, ranges)
+    (masts, ranges)
 }
 
 /// The homes nearest to each, near ones first.
@@ -389,22 +406,23 @@ fn near(points: &[(f64, f64)]) -> Vec<Vec<u32>> {
 /// 40 homes: where people work and go.
 const NEAR: usize = 40;
 
-/// Sensitive places, each at the position of a cell, and which cells are shut for them.
-fn sensitive(world: &World, cells: &[Cell], atlas: &Atlas) -> (Vec<(f64, f64)>, Vec<bool>) {
-    let chosen = (0_u64..).zip(cells).filter(|(at, _)| {
-        let mut rng = stream(world.seed, Purpose::Cell, *at, 1);
+/// Sensitive places, each at the position of a mast, and which masts are shut for them.
+fn sensitive(world: &World, masts: &[Mast], atlas: &Atlas) -> (Vec<(f64, f64)>, Vec<bool>) {
+    let chosen = (0_u64..).zip(masts).filter(|(at, _)| {
+        let mut rng = stream(world.seed, Purpose::Mast, *at, 1);
         rng.f64() < world.rates.sensitive_place
     });
     let places: Vec<(f64, f64)> = chosen.map(|(_, it)| round(it.lat, it.lon)).collect();
     let (mut sites, geography) = (MastSites::default(), Geography::built_in());
-    let as_loaded = |cell: &Cell| {
+    let as_loaded = |mast: &Mast| {
         let mut own = RadioCell::default();
         ((own.lat, own.lon), own.district, own.days) =
-            (round(cell.lat, cell.lon), cell.district, u32::MAX);
-        own.mast = (!cell.retired).then(|| sites.add(own.lat, own.lon));
+            (round(mast.lat, mast.lon), mast.district, u32::MAX);
+        own.mast = (!mast.retired).then(|| sites.add(own.lat, own.lon));
         own
     };
-    let cells: Vec<RadioCell> = cells.iter().map(as_loaded).collect();
+    // All antennas of a mast stand at one position, so one cell stands for them.
+    let cells: Vec<RadioCell> = masts.iter().map(as_loaded).collect();
     let listed: Vec<_> =
         places.iter().map(|it| SensitivePlace::new(*it, SENSITIVE_RADIUS_M)).collect();
     let mut shut = serving_masts(

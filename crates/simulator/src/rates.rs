@@ -62,7 +62,7 @@ rates! {
     third_party = 1.0: "background hosts that come with a page, on average; any number";
     hidden_host = 0.05: "of pages that produce a record whose host is encrypted";
     unlisted_site = 0.05: "of pages that produce a record of an unlisted site";
-    sensitive_place = 0.025: "of cells at sensitive places, where nobody may be counted";
+    sensitive_place = 0.025: "of masts at sensitive places, where nobody may be counted";
     null_id = 0.0003: "of rows followed by one without a subscriber id";
     unknown_subscriber = 0.0005: "of rows followed by one for a number without a customer record";
     unknown_cell = 0.0003: "of events followed by one in a cell that is not in the topology";

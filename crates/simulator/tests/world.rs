@@ -4,6 +4,7 @@
 #![expect(clippy::unwrap_used, reason = "a test fails by panicking")]
 
 mod world {
+    mod antennas;
     mod files;
     mod fixture;
     mod numbers;

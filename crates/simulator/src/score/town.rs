@@ -64,10 +64,10 @@ pub struct Zones {
     pub district_middle: Point,
 }
 
-/// The zones of every spot and radio cell of a town.
+/// The zones of every spot and mast of a town.
 pub struct Zoning {
     pub(super) of_spots: Vec<Zones>,
-    pub(super) of_cells: Vec<Zones>,
+    pub(super) of_masts: Vec<Zones>,
 }
 
 /// A row of a census.
@@ -141,22 +141,22 @@ impl Town {
         &self.addresses
     }
 
-    /// Asks a geography for the zones of each spot and radio cell; none if it has no place for one.
+    /// Asks a geography for the zones of each spot and mast; none if it has no place for one.
     pub fn zoning(&self, zones_at: &dyn Fn(&Position) -> Option<Zones>) -> Option<Zoning> {
         let geography = Geography::built_in();
         let atlas = Atlas::new(geography);
-        let of_cells = self.land.cells.iter().map(|cell| {
-            let sector = match atlas.sector(cell.lat, cell.lon) {
+        let of_masts = self.land.masts.iter().map(|mast| {
+            let sector = match atlas.sector(mast.lat, mast.lon) {
                 Some(number) => geography.sectors.get(usize::from(number)),
                 // A mast off the coast belongs to the district that it was built for.
-                None => geography.sectors.iter().find(|sector| sector.district == cell.district),
+                None => geography.sectors.iter().find(|sector| sector.district == mast.district),
             };
-            zones_at(&Position { lat: cell.lat, lon: cell.lon, sector: sector? })
+            zones_at(&Position { lat: mast.lat, lon: mast.lon, sector: sector? })
         });
         let of_spots = self.addresses.iter().map(|address| zones_at(&address.position));
         Some(Zoning {
             of_spots: of_spots.collect::<Option<_>>()?,
-            of_cells: of_cells.collect::<Option<_>>()?,
+            of_masts: of_masts.collect::<Option<_>>()?,
         })
     }
 

@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use crate::error::SimulateError;
-use crate::land::{Land, SENSITIVE_RADIUS_M, round};
+use crate::land::{ANTENNAS, BEAM_WIDTH, Land, SENSITIVE_RADIUS_M, round};
 use crate::settings::Format;
 use crate::table::{Column, Columns, Kind, Table, Texts, push_digits};
 
@@ -14,24 +14,32 @@ const CELLS: Columns = &[
     ("technology", Kind::Text),
     ("valid_date_start", Kind::Text),
     ("valid_date_end", Kind::Text),
+    ("azimuth_angle", Kind::Text),
+    ("horizontal_beam_width", Kind::Text),
+    ("cell_type", Kind::Text),
 ];
 
 pub(super) fn cells(land: &Land, raw: &Path) -> Result<(), SimulateError> {
-    let mut columns: [Texts; 6] = std::array::from_fn(|_| Texts::default());
-    for (number, cell) in (0_u32..).zip(&land.cells) {
-        let [id, lat, lon, technology, start, end] = &mut columns;
-        let place = round(cell.lat, cell.lon);
-        id.push_new(|out| push_cell(out, number));
+    let mut columns: [Texts; 9] = std::array::from_fn(|_| Texts::default());
+    let cells =
+        (0..ANTENNAS).flat_map(|antenna| (0_u32..).zip(&land.masts).map(move |it| (it, antenna)));
+    for ((number, mast), antenna) in cells {
+        let [id, lat, lon, technology, start, end, azimuth, beam_width, kind] = &mut columns;
+        let place = round(mast.lat, mast.lon);
+        id.push_new(|out| push_cell(out, land.cell(number, antenna)));
         lat.push_new(|out| push_degrees(out, place.0));
         lon.push_new(|out| push_degrees(out, place.1));
         technology
             .push_new(|out| out.extend_from_slice(if number % 2 == 0 { b"nr" } else { b"lte" }));
         start.push_new(|out| out.extend_from_slice(b"2019-01-01"));
-        if cell.retired {
+        if mast.retired {
             end.push_new(|out| out.extend_from_slice(b"2026-06-30"));
         } else {
             end.push_none();
         }
+        azimuth.push_new(|out| push_degrees(out, mast.antennas.azimuth(antenna).into()));
+        beam_width.push_new(|out| push_degrees(out, BEAM_WIDTH.into()));
+        kind.push_new(|out| out.extend_from_slice(b"macrocell"));
     }
     write(CELLS, "cells", &columns, raw)
 }

@@ -21,6 +21,9 @@ fn events_come_in_bursts_from_changing_masts() {
     let customers = rows(&raw.join("customers.csv")).into_iter();
     let mut phones: BTreeMap<String, BTreeSet<(i64, String)>> =
         customers.map(|it| (it["subscriber_id"].clone(), BTreeSet::new())).collect();
+    let cells = rows(&raw.join("cells.csv"));
+    let masts: BTreeMap<_, _> =
+        cells.iter().map(|it| (&it["cell_id"], (&it["latitude"], &it["longitude"]))).collect();
     for row in table(&raw, "events") {
         let time = row["event_time"].parse::<i64>().ok().filter(|it| *it > 0);
         if let Some((own, time)) = phones.get_mut(&row["subscriber_id"]).zip(time) {
@@ -36,7 +39,7 @@ fn events_come_in_bursts_from_changing_masts() {
     };
     let steps: Vec<_> = phones.values().flat_map(|it| it.iter().zip(it.iter().skip(1))).collect();
     let quick: Vec<_> = steps.iter().filter(|(one, next)| next.0 - one.0 < 300).collect();
-    let changes = quick.iter().filter(|(one, next)| one.1 != next.1).count();
+    let changes = quick.iter().filter(|(one, next)| masts.get(&one.1) != masts.get(&next.1)).count();
     for (what, found, expected, within) in [
         ("events a day", mean / 5.0, 12.0, 0.05),
         ("spread among people", spread, 1.18, 0.12),

@@ -37,5 +37,5 @@ pub(super) fn services(scene: &Scene, diary: &Diary, table: &mut Counter) {
 }
 
 fn district<'own>(scene: &Scene<'own>, seen: &Sighting) -> &'own str {
-    &scene.choices.zoning.of_cells[usize::try_from(seen.event.cell).unwrap_or_default()].district
+    &scene.choices.zoning.of_masts[scene.town.land.mast_of(seen.event.cell)].district
 }
