@@ -14,6 +14,10 @@ from tempfile import TemporaryDirectory
 import pandas as pd
 
 
+class NotPublished(Exception):
+    """The program has left out the table of an estimate, because its groups would have too few people."""
+
+
 class DataFolder:
     """A new data folder in `scratch`, with the default policy. The program keeps its other state there too."""
 
@@ -25,6 +29,8 @@ class DataFolder:
         command = [self.program, "--config", self.scratch / "data/quorate.toml", *words]
         environment = os.environ | {"XDG_STATE_HOME": str(self.scratch / "state")}
         done = subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
+        if done.returncode and "is not published in this form" in done.stderr:
+            raise NotPublished(done.stderr)
         if done.returncode:
             sys.exit(f"quorate {' '.join(map(str, words))} failed:\n{done.stdout}{done.stderr}")
         return done.stdout

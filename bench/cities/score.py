@@ -20,7 +20,7 @@ from land import Array, Land
 from people import DAYS
 
 sys.path.append(str(Path(__file__).parents[1]))
-from program import DataFolder, add_keep, loaded
+from program import DataFolder, NotPublished, add_keep, loaded
 
 MOST_ERROR, LEAST_HOLD, MOST_SCORE = 0.15, 0.9, 1.0
 # Districts are scored within so many metres. Those beyond lack the visitors from outside the city.
@@ -76,7 +76,10 @@ def beside_estimates(folder: DataFolder, true: pd.DataFrame) -> pd.DataFrame:
     found = []
     for (measure, _), own in true.groupby(["measure", true["where"] == "zones"]):
         by = "place,day" if measure == "visits" else "place"
-        rows = folder.estimate(measure, "--place", ",".join(own.place.unique()), "--by", by)
+        try:
+            rows = folder.estimate(measure, "--place", ",".join(own.place.unique()), "--by", by)
+        except NotPublished:
+            continue
         day = (pd.to_datetime(rows.day) - city.MONDAY).dt.days if "day" in rows else ALL_DAYS
         found.append(rows[["low", "high"]].assign(measure=measure, place=rows.iloc[:, 0], day=day, value=rows[measure]))
     return true.merge(pd.concat(found), "left")

@@ -9,8 +9,10 @@ Needs duckdb, numpy, pandas, pyarrow and scipy.
 """
 
 import importlib
+from collections.abc import Callable
+from functools import partial
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 import lives
 import numpy as np
@@ -19,24 +21,18 @@ import truth
 
 program: Any = importlib.import_module("program")
 
-# For each measure: the least truth of a scored cell, and the query of its true cells.
-# A smaller cell has a figure only where noise has lifted it over its threshold.
-MEASURES = {
-    "daily visitors": (100, "present_in, count(DISTINCT 32 * person + d) / {days} FROM away"),
-    "different visitors": (500, "present_in, count(DISTINCT person) FROM away"),
-    "all trips": (1, "'all', count(*) FROM trip"),
-    "trips of 2 km or more": (1, "'all', count(*) FROM trip WHERE km >= 2"),
-    "trips by district": (5000, "origin, count(*) / 2 FROM two_way"),
-    "commuters by home district": (500, "night_home, count(*) FROM commuter"),
-    "commuters by pair of authorities": (600, "night_home_lad || '>' || workplace_lad, count(*) FROM commuter"),
-}
+
+def by(folder: Any, measure: str, key: str = "place") -> pd.Series:
+    rows = folder.estimate(measure, "--by", key)
+    return rows.set_index(rows.columns[0])[measure]
 
 
-def true_cells(lived: lives.Lives, days: int) -> pd.DataFrame:
-    db, rows = truth.database(lived, range(days)), []
-    for measure, (_, sql) in MEASURES.items():
-        rows += [(measure, *row) for row in db.sql(f"SELECT {sql.format(days=days)} GROUP BY ALL").fetchall()]
-    return pd.DataFrame(rows, columns=["measure", "cell", "true"])
+def all_trips(folder: Any) -> pd.Series:
+    return pd.Series({"all": folder.estimate("trips").trips.sum()})
+
+
+def long_trips(folder: Any) -> pd.Series:
+    return pd.Series({"all": by(folder, "trips", "distance_band").drop("0.5-2 km", errors="ignore").sum()})
 
 
 def commuters_by_home(folder: Any) -> pd.Series:
@@ -51,27 +47,46 @@ def commuters_by_pair(folder: Any) -> pd.Series:
     return rows.commuters.set_axis(rows.night_home_lad + ">" + rows.workplace_lad)
 
 
-def estimated_cells(folder: Any) -> dict[str, pd.Series]:
-    def by(measure: str, key: str) -> pd.Series:
-        rows = folder.estimate(measure, "--by", key)
-        return rows.set_index(rows.columns[0])[measure]
+class Measure(NamedTuple):
+    """How its cells are estimated, the query of their truth, and the least truth of a scored cell.
 
-    return {
-        "daily visitors": by("daily_visitors", "place"),
-        "different visitors": by("visitors", "place"),
-        "all trips": pd.Series({"all": folder.estimate("trips").trips.sum()}),
-        "trips of 2 km or more": pd.Series(
-            {"all": by("trips", "distance_band").drop("0.5-2 km", errors="ignore").sum()}
-        ),
-        "trips by district": by("trips", "place"),
-        "commuters by home district": commuters_by_home(folder),
-        "commuters by pair of authorities": commuters_by_pair(folder),
-    }
+    A smaller cell has a figure only where noise has lifted it over its threshold.
+    """
+
+    estimate: Callable[[Any], pd.Series]
+    sql: str
+    least: int = 1
 
 
-def score(found: pd.Series, true: pd.Series, least: float) -> dict[str, float]:
+MEASURES = {
+    "daily visitors": Measure(
+        partial(by, measure="daily_visitors"), "present_in, count(DISTINCT 32 * person + d) / {days} FROM away", 100
+    ),
+    "different visitors": Measure(partial(by, measure="visitors"), "present_in, count(DISTINCT person) FROM away", 500),
+    "all trips": Measure(all_trips, "'all', count(*) FROM trip"),
+    "trips of 2 km or more": Measure(long_trips, "'all', count(*) FROM trip WHERE km >= 2"),
+    "trips by district": Measure(partial(by, measure="trips"), "origin, count(*) / 2 FROM two_way", 5000),
+    "commuters by home district": Measure(commuters_by_home, "night_home, count(*) FROM commuter", 500),
+    "commuters by pair of authorities": Measure(
+        commuters_by_pair, "night_home_lad || '>' || workplace_lad, count(*) FROM commuter", 600
+    ),
+}
+
+
+def true_cells(lived: lives.Lives, days: int) -> pd.DataFrame:
+    db, rows = truth.database(lived, range(days)), []
+    for name, measure in MEASURES.items():
+        rows += [(name, *row) for row in db.sql(f"SELECT {measure.sql.format(days=days)} GROUP BY ALL").fetchall()]
+    return pd.DataFrame(rows, columns=["measure", "cell", "true"])
+
+
+def score(folder: Any, measure: Measure, true: pd.Series) -> dict[str, float]:
+    try:
+        found = measure.estimate(folder)
+    except program.NotPublished:
+        found = pd.Series(dtype=float)
     cells = pd.DataFrame({"found": found, "true": true})
-    cells = cells[(cells.found > 0) & (cells.true >= least)]
+    cells = cells[(cells.found > 0) & (cells.true >= measure.least)]
     return {
         "total": cells.found.mean() / cells.true.mean(),
         "error": abs(np.log(cells.found / cells.true)).mean(),
@@ -94,8 +109,8 @@ def main() -> None:
 
     with program.loaded(options, write) as (folder, world):
         folder.release(f"{lives.diaries.FIRST_DAY:%Y-%m}", "residents", "footfall", "trips", "commuting")
-        found, true = estimated_cells(folder), pd.read_csv(world / "truth.csv", index_col=["measure", "cell"]).true
-    scores = {measure: score(found[measure], true[measure], least) for measure, (least, _) in MEASURES.items()}
+        true = pd.read_csv(world / "truth.csv", index_col=["measure", "cell"]).true
+        scores = {name: score(folder, measure, true[name]) for name, measure in MEASURES.items()}
     print(pd.DataFrame.from_dict(scores, orient="index").to_string(na_rep="hidden", float_format="{:.2f}".format))
 
 
