@@ -39,7 +39,8 @@ fn events_come_in_bursts_from_changing_masts() {
     };
     let steps: Vec<_> = phones.values().flat_map(|it| it.iter().zip(it.iter().skip(1))).collect();
     let quick: Vec<_> = steps.iter().filter(|(one, next)| next.0 - one.0 < 300).collect();
-    let changes = quick.iter().filter(|(one, next)| masts.get(&one.1) != masts.get(&next.1)).count();
+    let changes =
+        quick.iter().filter(|(one, next)| masts.get(&one.1) != masts.get(&next.1)).count();
     for (what, found, expected, within) in [
         ("events a day", mean / 5.0, 12.0, 0.05),
         ("spread among people", spread, 1.18, 0.12),
