@@ -17,7 +17,7 @@ use serde::{Deserialize, Serialize};
 use crate::record::coordinate_pair::PairOrder;
 use crate::record::crs::Crs;
 use crate::record::network_codes::country_of;
-use crate::record::schema::{Class, Kind};
+use crate::record::schema::{ANTENNA_COLUMNS, Class, Kind};
 use crate::store::Beside;
 use vault::manifest::Basis;
 
@@ -26,6 +26,7 @@ mod contract_mode;
 mod csv_options;
 pub(crate) mod folder;
 pub(crate) mod for_workers;
+mod if_present;
 mod meanings;
 mod month_names;
 mod pattern;
@@ -120,6 +121,8 @@ pub struct Mapping {
     pub visits: VisitRules,
     /// The column with the bytes of web records, in those files that have it.
     pub bytes_if_present: Option<String>,
+    /// The columns of antennas that are read under their canonical names, in those files that have them.
+    pub columns_if_present: Vec<String>,
     /// What its web records are, if it says.
     pub(crate) log: Option<LogKind>,
     /// What its instants are truncated to.
@@ -198,6 +201,8 @@ struct Keys {
     sites: Option<SitesFrom>,
     visits: Option<VisitRules>,
     bytes_if_present: Option<String>,
+    #[serde(default)]
+    columns_if_present: Vec<String>,
     log: Option<LogKind>,
     accounts: Option<Accounts>,
     #[serde(default)]
@@ -396,6 +401,7 @@ impl Mapping {
             sites: keys.sites,
             visits: keys.visits.unwrap_or_default(),
             bytes_if_present: keys.bytes_if_present,
+            columns_if_present: keys.columns_if_present,
             log: keys.log,
             resolution,
             accounts: keys.accounts.unwrap_or_default(),
@@ -523,6 +529,13 @@ fn check_digits_and_cut(keys: &Keys) -> Result<()> {
     }
     if keys.class != Class::Web && keys.bytes_if_present.is_some() {
         return Err(wrong("bytes_if_present applies only to class \"web\"".to_owned()));
+    }
+    let is_of_antennas =
+        |name: &&String| keys.class == Class::Cells && ANTENNA_COLUMNS.contains(&name.as_str());
+    if let Some(name) = keys.columns_if_present.iter().find(|name| !is_of_antennas(name)) {
+        return Err(wrong(format!("columns_if_present cannot have `{name}`"))
+            .allowed(format!("{}, with class \"cells\"", ANTENNA_COLUMNS.join(", ")))
+            .remedy("name any other column under [columns]"));
     }
     if keys.crs.is_some()
         && ["latitude", "geometry"].iter().all(|it| keys.class.column(it).is_none())

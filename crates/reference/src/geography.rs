@@ -3,13 +3,16 @@
 //! Great Britain by postcode is built in; an operator may choose hexagons or a list of zones instead. Every list is sorted
 //! by code, and its order is what the vault's numbers mean; `hash` shows whether two geographies agree.
 
+mod antenna;
 mod area;
 mod atlas;
+mod beam;
 mod cover;
 mod footprint;
 mod hexagons;
 mod level;
 mod levels;
+mod mast_antennas;
 mod model;
 mod nameless;
 mod network;
@@ -35,18 +38,23 @@ use crate::calendar::Calendar;
 use crate::locale::Locale;
 use crate::pack;
 
+pub use antenna::{Antenna, Antennas};
 pub use atlas::Atlas;
+pub use beam::Beam;
 pub use footprint::{Footprint, Footprints};
 pub use hexagons::{HexagonError, Hexagons};
 pub use level::Level;
 pub use levels::{LevelName, Levels, System};
+pub use mast_antennas::MastAntennas;
 pub use model::{District, Geography, Place, Ring, SECTORS_MAX, Sector};
 pub use network::{MAST_M, Mast, Network, SectorShare, coin};
 pub use own_zone::{Atoms, OwnZone, Sliver};
 pub use place_error::place_errors;
 pub use point::Point;
 pub use resolution::Resolution;
-pub use sensitive::{RadioCell, SensitivePlace, serving_masts, shut_whole_districts};
+pub use sensitive::{
+    RadioCell, SensitivePlace, serving_antennas, serving_masts, shut_whole_districts,
+};
 pub use shape::{Fit, Sample, Shape, ShapeError};
 pub use territory::{Margin, Territory};
 pub use tiles::MastSites;

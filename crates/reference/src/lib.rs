@@ -22,15 +22,16 @@ pub use calendar::{Calendar, DayKind, Week, WeekNames};
 #[doc(hidden)]
 pub use country::{Country, HolidayList, Law};
 pub use drawn::DrawnPlace;
+#[doc(hidden)]
+pub use geography::{
+    Antenna, Antennas, Beam, Margin, MastAntennas, RadioCell, SensitivePlace, Territory,
+    serving_antennas, serving_masts, shut_whole_districts,
+};
 pub use geography::{
     Atlas, Atoms, District, Fit, Footprint, Footprints, Geography, GeographyError, HexagonError,
     Hexagons, Level, LevelName, Levels, MAST_M, Mast, MastSites, Network, OwnZone, Place, Point,
     Resolution, Ring, SECTORS_MAX, Sample, Sector, SectorShare, Shape, ShapeError, Sliver, System,
     TOWNS_ATTRIBUTION, Town, Zone, coin, paged, place_errors, ring,
-};
-#[doc(hidden)]
-pub use geography::{
-    Margin, RadioCell, SensitivePlace, Territory, serving_masts, shut_whole_districts,
 };
 pub use label::{for_sheet, from_sheet};
 #[doc(hidden)]

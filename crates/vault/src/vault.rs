@@ -14,7 +14,7 @@ use jiff::tz::TimeZone;
 use publication::dimension::{DAY_TYPES, Dimension};
 use publication::model::Reads;
 use publication::{Measure, Missing, Period, PlaceErrors, View};
-use reference::{Geography, OwnZone, SiteList};
+use reference::{Antennas, Geography, OwnZone, SiteList};
 
 use crate::clock::DayRange;
 use crate::instance::{CountrySettings, Instance, Nightly};
@@ -64,6 +64,8 @@ pub mod sectors;
 #[doc(hidden)]
 pub mod sensitive;
 pub mod shelf;
+#[doc(hidden)]
+pub mod sighting;
 mod site_lists;
 pub mod stay;
 pub mod storage;
@@ -167,6 +169,15 @@ impl Snapshot {
     #[must_use]
     pub fn without_visits(&self) -> &[u32] {
         self.stays.key.as_ref().map_or(&[], TableKeys::withheld_visits)
+    }
+
+    /// The antennas that its sightings name. In a month that an earlier release stored, each mast has antenna 0 alone.
+    ///
+    /// # Errors
+    /// `F10` when the file of masts is damaged.
+    #[doc(hidden)]
+    pub fn antennas(&self) -> Result<Antennas> {
+        Ok(closures::MonthMasts::read(self.stays.masts.as_deref())?.counted_antennas())
     }
 
     /// The sealed days of a view in the period; none for the view of people, which has no days.

@@ -18,7 +18,7 @@ use error::{Error, Result};
 /// The columns that each mapping's files came with, by mapping.
 pub type Contracts = BTreeMap<String, BTreeSet<String>>;
 
-/// Checks `files` against the contracts, and records new ones. A web file that has bytes gets a mapping that reads them.
+/// Checks `files` against the contracts, and records new ones. A file that has optional columns gets a mapping that reads them.
 ///
 /// # Errors
 /// `I36` when a file has a new column that its mapping does not let pass; `I24` when it is damaged.
@@ -35,10 +35,10 @@ pub fn hold(
             continue;
         }
         let names = column_names(file)?;
-        if file.mapping.class == Class::Web
-            && let Some(with_bytes) = file.mapping.with_present_bytes(&raw_column_names(file)?)
+        if [Class::Web, Class::Cells].contains(&file.mapping.class)
+            && let Some(wider) = file.mapping.with_present_columns(&raw_column_names(file)?)
         {
-            file.mapping = with_bytes;
+            file.mapping = wider;
         }
         let mapping = &file.mapping;
         let Some(contract) = known.get(&mapping.name) else {
@@ -51,8 +51,10 @@ pub fn hold(
             continue;
         };
         // A known column may be spelt otherwise, unless the file has both spellings.
-        let respelt: BTreeSet<String> =
+        let mut respelt: BTreeSet<String> =
             contract.iter().filter(|it| !names.contains(it)).map(|it| as_heading(it)).collect();
+        // The mapping itself says what these contain.
+        respelt.extend(mapping.columns_if_present.iter().map(|name| as_heading(name)));
         let is_new = |it: &String| !contract.contains(it) && !respelt.contains(&as_heading(it));
         let new: Vec<String> = names.into_iter().filter(is_new).collect();
         match mapping.contract {

@@ -1,14 +1,12 @@
 //! The tables `[sites]` and `[visits]` of a web mapping: which sites there are, and which records are visits.
 
 use std::path::PathBuf;
-use std::sync::Arc;
 
 use error::{Result, io_error};
 use publication::LogLack;
 use serde::{Deserialize, Serialize};
 
 use super::{Mapping, wrong};
-use crate::record::characters::as_heading;
 use crate::record::rejection::Reason;
 
 /// What the records of a log are.
@@ -178,26 +176,6 @@ impl Mapping {
             LogLack::Seconds => self.resolution.is_some_and(|step| step.as_secs() > 1),
             LogLack::PeopleWithoutConsent => self.basis.is_consent(),
         }
-    }
-
-    /// The same mapping for a file with these columns, if one of them is that of `bytes_if_present`.
-    #[must_use]
-    pub fn with_present_bytes(&self, columns: &[String]) -> Option<Arc<Self>> {
-        let is_open = !self.columns.contains_key("bytes") && !self.constants.contains_key("bytes");
-        let name = self.bytes_if_present.as_ref().filter(|_| is_open)?;
-        // The files of a table may call a column otherwise than the table does.
-        let [_, names_in_files] = &self.origin.beside;
-        let in_file = names_in_files.get(name).unwrap_or(name);
-        let found = columns.iter().find(|column| as_heading(column) == as_heading(in_file))?;
-        let name_bytes = |keys: &mut toml::Table| {
-            if let Some(mapped) = keys.get_mut("columns").and_then(toml::Value::as_table_mut) {
-                mapped.insert(
-                    "bytes".to_owned(),
-                    (if in_file == name { found } else { name }).as_str().into(),
-                );
-            }
-        };
-        self.edited(name_bytes).ok()
     }
 
     /// The digest of its kind of log, its floors and its files of hosts, and of the rule for minutes.

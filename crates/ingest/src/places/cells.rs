@@ -1,4 +1,4 @@
-//! Reads a topology file into deployments: where each cell was on which days, and in which postcode district.
+//! Reads a topology file into deployments: where each cell was on which days, in which district, and how it radiated.
 //!
 //! The vault keeps them per period in `vault/<period>/cells-<n>.csv`, so later batches need not include the topology.
 //! A later file overrides an earlier one cell by cell, and has the whole month of each ([`timeline`]). A deployment keeps its number for the period.
@@ -12,7 +12,7 @@ use std::path::Path;
 
 use error::{Code, Error, Result, io_error};
 use hashbrown::HashMap;
-use reference::{Geography, MAST_M, MastSites, Network, Point, RadioCell};
+use reference::{Beam, Geography, MAST_M, MastAntennas, MastSites, Network, Point, RadioCell};
 use serde::{Deserialize, Serialize};
 use smallvec::SmallVec;
 
@@ -50,6 +50,8 @@ pub struct Deployment {
     pub lat: f64,
     /// Where, degrees.
     pub lon: f64,
+    /// How it radiates.
+    beam: Beam,
 }
 
 impl Deployment {
@@ -82,10 +84,23 @@ fn days_at_two_places(listed: &[Listed]) -> DaySet {
     doubtful
 }
 
+/// Gives the rows of a cell that share a day the same beam. A cell that feeds several panels is listed once for each,
+/// and its events do not say which one served.
+fn join_beams(listed: &mut [Listed]) {
+    let stated: Vec<Deployment> = listed.iter().map(|row| row.deployment).collect();
+    for Listed { deployment, .. } in listed {
+        let days = deployment.days();
+        let together = stated.iter().filter(|other| other.days() & days != 0);
+        deployment.beam = together.map(|other| other.beam).fold(deployment.beam, Beam::joined);
+    }
+}
+
 /// The cells of a period.
 #[derive(Clone, Default, Serialize, Deserialize)]
 pub struct Cells {
     deployments: Vec<Deployment>,
+    /// For each deployment, the number of the first that its cell ever had: overruled ones are found by no name.
+    origins: Vec<u32>,
     /// The numbers of a cell's deployments, and the days of the first: most events need no other memory than this entry.
     by_cell: HashMap<SmallVec<[u8; 24]>, (Range<u32>, DaySet)>,
     /// Cells that a topology lists without a valid location.
@@ -181,8 +196,29 @@ impl Cells {
         (sites, masts)
     }
 
+    /// The antenna of each deployment at its mast. Rows that wait for their day may name an overruled deployment, which
+    /// gets the antenna that its cell has now.
+    #[must_use]
+    pub fn antennas(&self, masts: &[Option<u32>], known: &BTreeMap<u32, MastAntennas>) -> Vec<u8> {
+        let name_of_origin: HashMap<u32, &str> = (self.by_cell.iter())
+            .filter_map(|(name, (numbers, _))| {
+                Some((self.origin(numbers.start)?, str::from_utf8(name).ok()?))
+            })
+            .collect();
+        let antenna = |((deployment, origin), mast): ((&Deployment, &u32), &Option<u32>)| {
+            let days = u32::try_from(deployment.days() >> FIRST_DAY).ok()?;
+            Some(known.get(mast.as_ref()?)?.number_of(name_of_origin.get(origin)?, days))
+        };
+        let all = self.deployments.iter().zip(&self.origins).zip(masts);
+        all.map(antenna).map(Option::unwrap_or_default).collect()
+    }
+
+    fn origin(&self, deployment: u32) -> Option<u32> {
+        self.origins.get(usize::try_from(deployment).ok()?).copied()
+    }
+
     /// The network of these masts. One whose cells a correction has taken away keeps its number and a tile, since stored
-    /// stays may name it, but takes no ground from the others.
+    /// sightings may name it, but takes no ground from the others.
     #[must_use]
     pub fn network(&self, locator: &Locator<'_>) -> Network {
         let all = locator.network(&self.mast_sites().0);
@@ -280,10 +316,16 @@ impl Cells {
                 district: it.district,
                 lat: it.latitude,
                 lon: it.longitude,
+                beam: it.beam(),
             }));
             let deployments = number(first)..number(self.deployments.len());
             // An impossible location does not override an earlier valid one.
             if let Some(deployment) = self.deployments.get(first) {
+                let earlier = self
+                    .by_cell
+                    .get(cell.as_bytes())
+                    .and_then(|(numbers, _)| self.origin(numbers.start));
+                self.origins.resize(self.deployments.len(), earlier.unwrap_or(deployments.start));
                 self.by_cell.insert(cell.as_bytes().into(), (deployments, deployment.days()));
             }
             if nowhere.is_empty() {
@@ -361,6 +403,7 @@ impl<'door> NewCells<'door> {
             district: point.district,
             lat: point.lat,
             lon: point.lon,
+            beam: Beam::default(),
         };
         self.listed.insert(
             point.name.to_string(),
@@ -399,6 +442,7 @@ impl<'door> NewCells<'door> {
                 }
                 is_sure
             });
+            join_beams(listed);
         }
         self.listed.retain(|_, it| !it.is_empty());
     }
@@ -429,7 +473,22 @@ impl<'door> NewCells<'door> {
                  location, remove these cells, otherwise their people are counted there"
             ));
         }
+        doubts.extend(self.doubt_of_azimuths());
         doubts
+    }
+
+    /// The antennas of a network point all ways, so azimuths that are all equal or tiny are no degrees.
+    fn doubt_of_azimuths(&self) -> Option<String> {
+        let rows = self.listed.values().flatten();
+        let azimuths: Vec<f64> = rows.filter_map(|row| row.deployment.beam.azimuth).collect();
+        let least = azimuths.iter().copied().reduce(f64::min)?;
+        let greatest = azimuths.iter().copied().reduce(f64::max)?;
+        (azimuths.len() >= POINTS && greatest - least <= std::f64::consts::TAU).then(|| {
+            format!(
+                "cells: all azimuths lie from {least} to {greatest}, so people are placed on one side of their masts: \
+                 if these are radians or a placeholder, export degrees or leave `azimuth_angle` empty"
+            )
+        })
     }
 
     /// Writes the cells and lets them overrule `known`.
@@ -451,6 +510,9 @@ impl<'door> NewCells<'door> {
                 latitude: it.lat,
                 longitude: it.lon,
                 is_ambiguous: None,
+                azimuth: it.beam.azimuth,
+                beam_width: it.beam.width,
+                is_small: it.beam.is_small,
             }));
         }
         for (cell, nowhere) in self.nowhere {
@@ -462,6 +524,9 @@ impl<'door> NewCells<'door> {
                 latitude: it.elsewhere.map_or(0.0, |(lat, _)| lat),
                 longitude: it.elsewhere.map_or(0.0, |(_, lon)| lon),
                 is_ambiguous: Some(it.is_ambiguous),
+                azimuth: None,
+                beam_width: None,
+                is_small: false,
             }));
         }
         kept.sort_by(|left, right| left.cell.cmp(&right.cell));
@@ -491,8 +556,18 @@ fn listed(
     let dates = (value_of(chunk.day(cells::VALID_DATE_START), row).or(since), ends);
     let (first_day, last_day) = calendar.tenure(dates)?;
     // A cell that was not deployed in the period is known all the same.
-    let deployment = Deployment { first_day, last_day, district, lat, lon };
+    let deployment =
+        Deployment { first_day, last_day, district, lat, lon, beam: beam(chunk, row)? };
     Ok(Listed { file: 0, row: 0, dates, deployment })
+}
+
+/// How the cell of a row radiates.
+fn beam(chunk: &Chunk, row: usize) -> Result<Beam, Reason> {
+    let degrees = |field| value_of(chunk.real(field), row);
+    let is_small =
+        text_of(chunk.text(cells::CELL_TYPE), row).is_some_and(|kind| kind != "macrocell");
+    Beam::new(degrees(cells::AZIMUTH_ANGLE), degrees(cells::HORIZONTAL_BEAM_WIDTH), is_small)
+        .ok_or(Reason::BadAngle)
 }
 
 /// The latitude and the longitude of a row.

@@ -101,6 +101,10 @@ pub mod cells {
     pub const LONGITUDE: RealField = RealField::of(Class::Cells, "longitude");
     pub const VALID_DATE_START: DayField = DayField::of(Class::Cells, "valid_date_start");
     pub const VALID_DATE_END: DayField = DayField::of(Class::Cells, "valid_date_end");
+    pub const AZIMUTH_ANGLE: RealField = RealField::of(Class::Cells, "azimuth_angle");
+    pub const HORIZONTAL_BEAM_WIDTH: RealField =
+        RealField::of(Class::Cells, "horizontal_beam_width");
+    pub const CELL_TYPE: TextField = TextField::of(Class::Cells, "cell_type");
 }
 
 /// The columns of [`Class::SensitivePlaces`].

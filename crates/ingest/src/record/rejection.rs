@@ -52,6 +52,8 @@ pub enum Reason {
     OutsideGeography,
     /// The cell is at two places on one day: an id that several areas use.
     AmbiguousCell,
+    /// An azimuth or a beam width outside 0 to 360 degrees.
+    BadAngle,
     /// A place that reaches less than 10 m, or more than 100 km.
     BadRadius,
     /// The cell covers a place where nobody is to be counted.
@@ -120,7 +122,7 @@ pub enum Reason {
 
 impl Reason {
     /// All, in the order of reports.
-    pub const ALL: [Self; 54] = [
+    pub const ALL: [Self; 55] = [
         Self::NullId,
         Self::RoundedId,
         Self::CrowdedAccount,
@@ -143,6 +145,7 @@ impl Reason {
         Self::SwappedPlace,
         Self::OutsideGeography,
         Self::AmbiguousCell,
+        Self::BadAngle,
         Self::BadRadius,
         Self::SensitivePlace,
         Self::SameTimeElsewhere,
@@ -207,6 +210,7 @@ impl Reason {
             Self::SwappedPlace => "swapped_coordinates",
             Self::OutsideGeography => "outside_geography",
             Self::AmbiguousCell => "ambiguous_cell",
+            Self::BadAngle => "bad_angle",
             Self::BadRadius => "bad_radius",
             Self::SensitivePlace => "sensitive_place",
             Self::SameTimeElsewhere => "same_time_elsewhere",
@@ -303,6 +307,7 @@ impl Reason {
             Self::UnknownCountry => "mcc",
             Self::BadCount => "people, age_band",
             Self::BornLater => "birth_year",
+            Self::BadAngle => "azimuth_angle, horizontal_beam_width",
             Self::BadRadius => "radius_m",
             Self::TwoZones => "postcode",
             Self::EndsTooEarly => "start and end",

@@ -123,6 +123,16 @@ const EVENT_TYPES: Kind = Kind::Code(&[
     },
 ]);
 
+const CELL_TYPES: Kind = Kind::Code(&[
+    Code { name: "macrocell", words: &["macro", "macro cell"] },
+    Code { name: "microcell", words: &["micro", "micro cell", "small", "small cell", "smallcell"] },
+    Code { name: "picocell", words: &["pico", "pico cell"] },
+    Code { name: "femtocell", words: &["femto", "femto cell"] },
+]);
+
+/// The columns of a list of cells that tell the antennas of a mast apart; their names are those of Eurostat's multimno.
+pub const ANTENNA_COLUMNS: [&str; 3] = ["azimuth_angle", "horizontal_beam_width", "cell_type"];
+
 const OPT_OUT: &[Column] = &[must("subscriber_id", Kind::Text), may("opt_out", Kind::Flag)];
 
 const CUSTOMERS: &[Column] = &[
@@ -145,6 +155,9 @@ const CELLS: &[Column] = &[
     must("longitude", Kind::Real),
     may("valid_date_start", Kind::Day),
     may("valid_date_end", Kind::Day),
+    may("azimuth_angle", Kind::Real),
+    may("horizontal_beam_width", Kind::Real),
+    may("cell_type", CELL_TYPES),
 ];
 
 const SENSITIVE_PLACES: &[Column] =

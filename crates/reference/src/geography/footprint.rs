@@ -1,7 +1,7 @@
 //! The sectors that a cell serves by the operator's own maps, which replace the tile of its mast.
 //!
-//! A map says where a cell serves phones, and public places say where the people in that area are. Stays are found at
-//! masts, so a mast has the sum of its cells, and one that serves more people counts more. Source: products §10.
+//! A map says where a cell serves phones, and public places say where the people in that area are. A mast has the
+//! sum of its cells, of which one that serves more people counts more, and so has each of its antennas. Source: products §10.
 
 use std::collections::BTreeMap;
 

@@ -16,7 +16,9 @@ use rstar::RTree;
 use rstar::primitives::GeomWithData;
 use serde::{Deserialize, Serialize};
 
+use super::antenna::Antenna;
 use super::atlas::{Atlas, DEGREE_KM};
+use super::beam::Beam;
 use super::footprint::Footprint;
 use super::model::Geography;
 use super::network::Network;
@@ -93,6 +95,8 @@ pub struct RadioCell {
     pub days: u32,
     /// Whether a later topology lists the cell again. Rows may still be stored at this position.
     pub is_superseded: bool,
+    /// How it radiates.
+    pub beam: Beam,
 }
 
 impl RadioCell {
@@ -145,6 +149,39 @@ pub fn serving_masts(
             serving.extend(by_map);
         }
         serving.extend(by_tile);
+    }
+    serving
+}
+
+/// Rule (2) for the stored maps of antennas, by which a month is counted even after newer maps have replaced them.
+/// Returns the masts of those that have more than a faint part of their people in the sectors of a place.
+#[must_use]
+pub fn serving_antennas<'month>(
+    places: &[SensitivePlace],
+    antennas: impl Iterator<Item = &'month Antenna>,
+    geography: &Geography,
+) -> BTreeSet<u32> {
+    let mapped: Vec<&Antenna> = antennas.filter(|antenna| !antenna.map.is_empty()).collect();
+    if mapped.is_empty() {
+        return BTreeSet::new();
+    }
+    // For each sector, the antennas that serve it: the position in `mapped`, and the share of its people.
+    let mut served = BTreeMap::<usize, Vec<(usize, f64)>>::new();
+    for (position, antenna) in mapped.iter().enumerate() {
+        let all: f64 = antenna.sectors().map(|(_, weight)| f64::from(weight)).sum();
+        for (sector, weight) in antenna.sectors() {
+            served.entry(sector).or_default().push((position, f64::from(weight) / all));
+        }
+    }
+    let (finder, mut serving) = (SectorFinder::new(geography), BTreeSet::new());
+    for place in places {
+        let mut shares = BTreeMap::<usize, f64>::new();
+        let sectors = finder.sectors_of(place);
+        for (position, share) in sectors.iter().filter_map(|sector| served.get(sector)).flatten() {
+            *shares.entry(*position).or_default() += share;
+        }
+        shares.retain(|_, share| *share > FAINT_SHARE);
+        serving.extend(shares.keys().map(|position| mapped[*position].mast));
     }
     serving
 }
@@ -235,10 +272,27 @@ fn tile_meets_circle(mast: Offset, rivals: impl Iterator<Item = Offset>, radius_
     Euclidean.distance(&centre, &Polygon::new(corners.into(), Vec::new())) <= radius_km
 }
 
+/// Finds the sectors that places reach into.
+struct SectorFinder {
+    atlas: Atlas,
+    centres: PointIndex<usize>,
+}
+
+impl SectorFinder {
+    fn new(geography: &Geography) -> Self {
+        let centres = geography.sectors.iter().map(|sector| Point::new(sector.lat, sector.lon));
+        Self { atlas: Atlas::new(geography), centres: index(centres.zip(0..)) }
+    }
+
+    fn sectors_of(&self, place: &SensitivePlace) -> BTreeSet<usize> {
+        let sampled = place.samples().filter_map(|(lat, lon)| self.atlas.position(lat, lon));
+        sampled.chain(inside(&self.centres, place)).collect()
+    }
+}
+
 /// The operator's coverage maps, by sector: they are stored no finer.
 struct Coverage {
-    atlas: Atlas,
-    sectors: PointIndex<usize>,
+    finder: SectorFinder,
     parts: BTreeMap<usize, Vec<MapPart>>,
     /// The masts with a cell that has no map.
     lacking_maps: BTreeSet<u32>,
@@ -298,14 +352,12 @@ impl Coverage {
                 });
             }
         }
-        let sectors = index(geography.sectors.iter().map(|it| Point::new(it.lat, it.lon)).zip(0..));
-        Self { atlas: Atlas::new(geography), sectors, parts, lacking_maps }
+        Self { finder: SectorFinder::new(geography), parts, lacking_maps }
     }
 
     /// The masts that have more than a faint part of their people in the sectors of a place, or of the service of one.
     fn serving(&self, place: &SensitivePlace) -> BTreeSet<u32> {
-        let sampled = place.samples().filter_map(|(lat, lon)| self.atlas.position(lat, lon));
-        let sectors: BTreeSet<usize> = sampled.chain(inside(&self.sectors, place)).collect();
+        let sectors = self.finder.sectors_of(place);
         let (mut serving, mut shares) = (BTreeSet::new(), BTreeMap::<_, f64>::new());
         for parts in sectors.iter().filter_map(|it| self.parts.get(it)) {
             let service: f64 = parts.iter().map(|it| it.people).sum();

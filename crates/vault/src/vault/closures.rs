@@ -1,13 +1,13 @@
 //! The masts of a month that are shut for sensitive places, and what was stored of them while they were open.
 //!
-//! Example: a clinic is listed after day 3. Loads drop the events of its mast from day 4 on. The stays of days 1 to 3
-//! name their mast, so counts skip them. Their presence names only a district, so counts skip that district on those
+//! Example: a clinic is listed after day 3. Loads drop the events of its mast from day 4 on. The sightings of days 1 to
+//! 3 name their mast, so counts skip them. Their presence names only a district, so counts skip that district on those
 //! days. Proof: sensitive.md.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::civil::Date;
-use reference::Network;
+use reference::{Antennas, MastAntennas, Network};
 use serde::{Deserialize, Serialize};
 
 /// Some days of one month.
@@ -68,9 +68,23 @@ pub struct MonthMasts {
     pub counted: Network,
     /// By the number of the mast.
     pub closures: BTreeMap<u32, Closure>,
+    /// By the number of the mast; one that is not here has antenna 0 alone.
+    pub antennas: BTreeMap<u32, MastAntennas>,
 }
 
 impl MonthMasts {
+    /// The antennas that are counted: each is shut with its mast, and its map has only sectors that its mast has.
+    #[must_use]
+    pub fn counted_antennas(&self) -> Antennas {
+        let (plain, mut all) = (MastAntennas::default(), Vec::new());
+        for (number, (open, counted)) in
+            (0..).zip(self.open.masts().iter().zip(self.counted.masts()))
+        {
+            all.extend(self.antennas.get(&number).unwrap_or(&plain).counted(number, open, counted));
+        }
+        Antennas::new(all)
+    }
+
     /// The masts that are shut now.
     pub fn shut(&self) -> impl Iterator<Item = (u32, &Closure)> {
         self.closures.iter().filter(|(_, it)| it.is_shut).map(|(mast, it)| (*mast, it))

@@ -1,6 +1,6 @@
 //! The network of a period as the vault keeps it: `<period>/masts-<digest>.csv`, a mast in each row.
 //!
-//! A row's number is the mast's. Nothing here is about people.
+//! A row's number is the mast's, and it has the mast's antennas. Nothing here is about people.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -29,6 +29,9 @@ struct StoredMast {
     /// Its closure, as JSON.
     #[serde(default)]
     closure: Option<String>,
+    /// Its antennas as JSON, unless it has antenna 0 alone.
+    #[serde(default)]
+    antennas: Option<String>,
 }
 
 /// Writes a network without closures into a batch.
@@ -36,7 +39,7 @@ struct StoredMast {
 /// # Errors
 /// A fault when the file cannot be written.
 pub fn write(batch: &Batch, period: Period, network: &Network) -> Result<Stored> {
-    MonthMasts { open: network.clone(), counted: network.clone(), closures: BTreeMap::new() }
+    MonthMasts { open: network.clone(), counted: network.clone(), ..MonthMasts::default() }
         .write(batch, period)
 }
 
@@ -65,6 +68,7 @@ impl MonthMasts {
         for (number, (mast, open)) in (0..).zip(self.counted.masts().iter().zip(self.open.masts()))
         {
             let closure = self.closures.get(&number).map(serde_json::to_string).transpose();
+            let antennas = self.antennas.get(&number).map(serde_json::to_string).transpose();
             rows.push(StoredMast {
                 latitude: mast.lat,
                 longitude: mast.lon,
@@ -72,6 +76,7 @@ impl MonthMasts {
                 shares: shares(mast),
                 open_shares: (open.shares != mast.shares).then(|| shares(open)),
                 closure: closure.map_err(|cause| Error::fault_from(Code::F11, cause))?,
+                antennas: antennas.map_err(|cause| Error::fault_from(Code::F11, cause))?,
             });
         }
         facts::write_as(batch, |digest| format!("{period}/masts-{digest}.csv"), rows.into_iter())
@@ -93,6 +98,7 @@ impl MonthMasts {
         };
         let shares = |text: &str| text.split_whitespace().map(share).collect::<Option<Vec<_>>>();
         let (mut open, mut counted, mut closures) = (Vec::new(), Vec::new(), BTreeMap::new());
+        let mut antennas = BTreeMap::new();
         for (number, row) in (0..).zip(rows) {
             let near =
                 row.near.split_whitespace().map(|it| it.parse().ok()).collect::<Option<_>>()?;
@@ -106,7 +112,10 @@ impl MonthMasts {
             if let Some(text) = &row.closure {
                 closures.insert(number, serde_json::from_str(text).ok()?);
             }
+            if let Some(text) = &row.antennas {
+                antennas.insert(number, serde_json::from_str(text).ok()?);
+            }
         }
-        Some(Self { open: Network::new(open), counted: Network::new(counted), closures })
+        Some(Self { open: Network::new(open), counted: Network::new(counted), closures, antennas })
     }
 }

@@ -13,7 +13,8 @@ use error::Result;
 use jiff::civil::Date;
 use publication::Period;
 use reference::{
-    Atlas, Geography, MAST_M, Network, Point, SensitivePlace, serving_masts, shut_whole_districts,
+    Atlas, Geography, MAST_M, MastAntennas, Network, Point, SensitivePlace, serving_antennas,
+    serving_masts, shut_whole_districts,
 };
 
 use super::batch::Batch;
@@ -129,6 +130,7 @@ impl<'vault> Shutter<'vault> {
             (self.topology(period, record)?, self.vault.month_masts(period)?);
         if tiles.is_some() || record.masts.is_none() {
             masts.open = self.open_network(&topology, tiles);
+            masts.antennas = topology.antennas(&masts.open, &self.maps, masts.antennas);
         }
         self.shut(&mut masts, period, record, &topology)?;
         Ok(masts)
@@ -141,10 +143,7 @@ impl<'vault> Shutter<'vault> {
         record: &PeriodRecord,
         topology: &Topology,
     ) -> Result<()> {
-        let serving = |places: &[SensitivePlace]| match places {
-            [] => BTreeSet::new(),
-            _ => serving_masts(places, &topology.cells, &masts.open, &self.maps, &self.geography),
-        };
+        let serving = |places: &[SensitivePlace]| self.serving(places, masts, topology);
         let (mut shut, sealed) =
             (serving(&self.places), MonthDays::of(record.presence.days.keys()));
         let left_out = shut_whole_districts(&topology.cells, &mut shut);
@@ -194,6 +193,21 @@ impl<'vault> Shutter<'vault> {
                     .is_some_and(|it| left_out.contains(&it.district))
         });
         Ok(())
+    }
+
+    /// The masts that serve any of some places, through a cell or through the stored map of an antenna.
+    fn serving(
+        &self,
+        places: &[SensitivePlace],
+        masts: &MonthMasts,
+        topology: &Topology,
+    ) -> BTreeSet<u32> {
+        if places.is_empty() {
+            return BTreeSet::new();
+        }
+        let antennas = masts.antennas.values().flat_map(MastAntennas::open);
+        &serving_masts(places, &topology.cells, &masts.open, &self.maps, &self.geography)
+            | &serving_antennas(places, antennas, &self.geography)
     }
 
     /// Where the masts are that were shut on every day of a month; `None` if it has no day, and so hands on no home.

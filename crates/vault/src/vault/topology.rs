@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use error::Result;
 use publication::Period;
-use reference::{Footprint, MastSites, Network, RadioCell};
+use reference::{Beam, Footprint, MastAntennas, MastSites, Network, RadioCell};
 use serde::{Deserialize, Serialize};
 
 use super::facts;
@@ -24,6 +24,21 @@ pub struct StoredCell {
     /// Absent where the location is valid.
     #[serde(default)]
     pub is_ambiguous: Option<bool>,
+    /// This and the next two columns are missing in formats up to 8.
+    #[serde(default)]
+    pub azimuth: Option<f64>,
+    #[serde(default)]
+    pub beam_width: Option<f64>,
+    #[serde(default)]
+    pub is_small: bool,
+}
+
+impl StoredCell {
+    /// How it radiates.
+    #[must_use]
+    pub fn beam(&self) -> Beam {
+        Beam::new(self.azimuth, self.beam_width, self.is_small).unwrap_or_default()
+    }
 }
 
 /// What the map of a cell says of one sector.
@@ -83,6 +98,7 @@ impl Topology {
                     .any(|day| stands(&day))
                     .then(|| topology.sites.add(row.latitude, row.longitude));
                 masts = masts.max(cell.mast.map_or(0, |it| it + 1));
+                cell.beam = row.beam();
                 (cell.name, cell.district) = (row.cell, row.district);
                 (cell.lat, cell.lon) = (row.latitude, row.longitude);
                 topology.cells.push(cell);
@@ -90,6 +106,26 @@ impl Topology {
             topology.masts_after.push(masts);
         }
         Ok(topology)
+    }
+
+    /// Gives each standing cell an antenna at its mast in `network`. No number of an `earlier` antenna changes.
+    #[must_use]
+    pub fn antennas(
+        &self,
+        network: &Network,
+        maps: &CoverageMaps,
+        mut earlier: BTreeMap<u32, MastAntennas>,
+    ) -> BTreeMap<u32, MastAntennas> {
+        let mut standing = BTreeMap::<Option<u32>, Vec<&RadioCell>>::new();
+        for cell in self.cells.iter().filter(|cell| !cell.is_superseded && cell.days != 0) {
+            standing.entry(cell.mast).or_default().push(cell);
+        }
+        for (number, mast) in (0..).zip(network.masts()) {
+            let cells = standing.remove(&Some(number)).unwrap_or_default();
+            earlier.entry(number).or_default().update((number, mast), &cells, maps);
+        }
+        earlier.retain(|_, antennas| !antennas.is_default());
+        earlier
     }
 
     /// A network of tiles with the maps of its cells in their place.

@@ -4,7 +4,7 @@ use super::Draft;
 use crate::readers::infer::headings::is_of_one_person;
 use crate::readers::infer::profile::Profile;
 use crate::readers::infer::words::{self, CELL_PARTS, plain};
-use crate::record::schema::{Class, Column, Kind};
+use crate::record::schema::{ANTENNA_COLUMNS, Class, Column, Kind};
 
 impl Draft {
     /// The column that fits and has a name of this kind, in any language: an exact match, or else a partial one.
@@ -117,6 +117,16 @@ impl Draft {
             Kind::BirthYear => {
                 it.dates().is_some() || it.all(|it| it.len() == 4 && it.parse::<u16>().is_ok())
             }
+            Kind::Real if ANTENNA_COLUMNS.contains(&column.name) => {
+                it.decimal().is_some()
+                    && it.numbers().all(|degrees| (0.0..=360.0).contains(&degrees))
+                    && !plain(&it.name).contains("vertical")
+            }
+            // Many lists have the technology under this name.
+            Kind::Code(sizes) if column.name == "cell_type" => it.all(|value| {
+                let mut words = sizes.iter().flat_map(|size| size.words.iter().chain([&size.name]));
+                words.any(|word| word.eq_ignore_ascii_case(value))
+            }),
             Kind::Real => {
                 let most = if column.name == "latitude" { 90.0 } else { 180.0 };
                 it.decimal().is_some() && it.numbers().all(|it| it.abs() <= most)
