@@ -1,4 +1,4 @@
-//! Sealed rows from sorted ones: presence as hours in districts, stays as segments, visits as sessions.
+//! Sealed rows from sorted ones: presence as hours in districts, the table `stay` as sightings, visits as sessions.
 //!
 //! Rows come by day, person, then device, site or time. Guarantee: the sealed rows of a person's day depend on that
 //! person's rows of that day and on public facts alone, so any range of people can be sealed by itself.
@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use crate::record::calendar::{Calendar, DaySet};
 use crate::record::sort_key::{Row, day_of};
 use crate::seal::cleaning::Dropped;
-use vault::stay::StayRow;
+use vault::sighting::Sighting;
 
 mod attention;
 mod burst;
@@ -19,17 +19,17 @@ pub(crate) mod cleaning;
 mod day;
 pub(crate) mod held_rows;
 pub(crate) mod intake;
+mod joining;
 pub(crate) mod on_cluster;
 mod presence;
-mod segment;
 mod session;
 pub(crate) mod sort;
-mod spells;
 mod stay;
 pub(crate) mod table_pipeline;
 mod visit;
 
 pub use day::{DayTable, DayWriter, SealedDays};
+pub use joining::AntennaId;
 pub use presence::{Places, PresenceTable};
 pub use stay::{Masts, StayGround, StayTable};
 pub use visit::VisitTable;
@@ -63,8 +63,8 @@ pub struct SealedRows {
     pub held: Vec<Row>,
     /// Hours in districts.
     pub presence: Vec<presence::Presence>,
-    /// Segments.
-    pub stays: Vec<StayRow>,
+    /// Sightings.
+    pub stays: Vec<Sighting>,
     /// Visits, and the counts of other web records.
     pub visits: Vec<session::Visit>,
     /// Rows that were rejected after sorting.

@@ -1,59 +1,44 @@
-//! Seals stays from the plausible events of each person and day.
+//! Seals the table `stay`: the sightings among the plausible events of each person and day.
 //!
 //! A person with several devices is followed on one of them each day: one that left its first place if there is any,
 //! and then the one with the most events. A tablet at home therefore does not interrupt a day at work.
 
-use std::collections::BTreeMap;
 use std::path::Path;
-use std::sync::Arc;
 
-use arrow::array::{ArrayRef, RecordBatch, UInt8Array, UInt16Array, UInt32Array};
+use arrow::array::{ArrayRef, RecordBatch};
 use arrow::datatypes::DataType;
-use jiff::civil::Date;
-use jiff::tz::TimeZone;
 use reference::Network;
 use serde::{Deserialize, Serialize};
 
 use super::day::DayTable;
-use super::segment::{Segmenter, Sighting};
-use super::spells;
+use super::joining::{self, AntennaId, Event};
 use crate::places::cells::COARSE;
+use crate::record::calendar::DaySet;
 use error::Result;
-use vault::stay::{ABROAD, LocalDay, StayRow};
+use vault::sighting::{self, Sighting};
+use vault::stay::ABROAD;
 
-/// The segments of people's days.
+/// The sightings of people's days.
 pub struct StayTable;
 
 impl DayTable for StayTable {
     const NAME: &'static str = "stay";
     const IS_ENCRYPTED: bool = true;
-    const COLUMNS: &'static [(&'static str, DataType)] = &[
-        ("person", DataType::UInt32),
-        ("start", DataType::UInt16),
-        ("steps", DataType::UInt16),
-        ("mast", DataType::UInt32),
-        ("kind", DataType::UInt8),
-    ];
-    type Row = StayRow;
+    const COLUMNS: &'static [(&'static str, DataType)] = &sighting::COLUMNS;
+    type Row = Sighting;
 
-    fn columns(rows: &[StayRow]) -> impl Iterator<Item = ArrayRef> {
-        let all: [ArrayRef; _] = [
-            Arc::new(UInt32Array::from_iter_values(rows.iter().map(|it| it.segment.person))),
-            Arc::new(UInt16Array::from_iter_values(rows.iter().map(|it| it.segment.start))),
-            Arc::new(UInt16Array::from_iter_values(rows.iter().map(|it| it.segment.steps))),
-            Arc::new(UInt32Array::from_iter_values(rows.iter().map(|it| it.segment.mast))),
-            Arc::new(UInt8Array::from_iter_values(rows.iter().map(StayRow::code))),
-        ];
-        all.into_iter()
+    fn columns(rows: &[Sighting]) -> impl Iterator<Item = ArrayRef> {
+        Sighting::columns(rows).into_iter()
     }
 
-    fn rows(batch: &RecordBatch, path: &Path) -> Result<Vec<StayRow>> {
-        Ok(StayRow::rows(batch, 0..batch.num_rows(), path)?.collect())
+    /// A day of an earlier format that gets more rows is thus written in the present one, as every count reads it.
+    fn rows(batch: &RecordBatch, path: &Path) -> Result<Vec<Sighting>> {
+        Ok(Sighting::rows(batch, 0..batch.num_rows(), path)?.collect())
     }
 
-    /// The events behind stored segments are gone, so a person's day is kept whole when more rows of it are replayed.
-    fn order(row: &StayRow) -> (u32, u32, u8) {
-        (row.segment.person, 0, 0)
+    /// The events behind stored sightings are gone, so a person's day is kept whole when more rows of it are replayed.
+    fn order(row: &Sighting) -> (u32, u32, u8) {
+        (row.person, 0, 0)
     }
 }
 
@@ -62,54 +47,42 @@ impl DayTable for StayTable {
 pub struct Masts {
     /// All masts of the period.
     pub network: Network,
-    /// The mast of each deployment; none at a sensitive place.
-    pub of_deployment: Vec<Option<u32>>,
+    /// The antenna of each deployment; none at a sensitive place.
+    pub of_deployment: Vec<Option<AntennaId>>,
     /// Whether the people at each mast are outside the geography.
     pub is_outside: Vec<bool>,
 }
 
-/// The public facts that stays are found with.
+/// The public facts that sightings are made with.
 #[derive(Serialize, Deserialize)]
 pub struct StayGround {
-    masts: Masts,
-    /// The days that get stays, by number.
-    days: BTreeMap<u8, LocalDay>,
+    /// Where events are.
+    pub masts: Masts,
+    /// The days that get sightings.
+    pub days: DaySet,
 }
 
 impl StayGround {
-    /// The ground of some days, each with its number and date.
-    ///
-    /// # Errors
-    /// A fault when the zone cannot place a day.
-    pub fn new(
-        masts: Masts,
-        days: impl Iterator<Item = (u8, Date)>,
-        zone: &TimeZone,
-    ) -> Result<Self> {
-        let days = days.map(|(number, date)| Ok((number, LocalDay::new(date, zone)?)));
-        Ok(Self { masts, days: days.collect::<Result<_>>()? })
-    }
-
     /// Whether the people at a deployment are outside the geography.
     pub fn is_outside(&self, deployment: usize) -> bool {
-        let mast = self.masts.of_deployment.get(deployment).copied().flatten();
-        mast.and_then(|mast| self.masts.is_outside.get(usize::try_from(mast).ok()?)) == Some(&true)
+        let place = self.masts.of_deployment.get(deployment).copied().flatten();
+        place.and_then(|place| self.masts.is_outside.get(usize::try_from(place.mast).ok()?))
+            == Some(&true)
     }
 }
 
-/// Finds the segments of one person and day after another.
+/// Makes the sightings of one person and day after another.
 pub struct StaySealer<'ground> {
     ground: &'ground StayGround,
-    segmenter: Segmenter,
     /// The events of the device that is followed so far, and of the one that is compared with it.
-    followed: Vec<Sighting>,
-    other: Vec<Sighting>,
+    followed: Vec<Event>,
+    other: Vec<Event>,
 }
 
 impl<'ground> StaySealer<'ground> {
     /// Starts with nothing.
-    pub fn new(ground: &'ground StayGround) -> Self {
-        Self { ground, segmenter: Segmenter::default(), followed: Vec::new(), other: Vec::new() }
+    pub const fn new(ground: &'ground StayGround) -> Self {
+        Self { ground, followed: Vec::new(), other: Vec::new() }
     }
 
     /// Takes the events of one of a person's devices, ascending: second and number of the deployment.
@@ -117,35 +90,26 @@ impl<'ground> StaySealer<'ground> {
         let Masts { network, of_deployment, .. } = &self.ground.masts;
         self.other.clear();
         self.other.extend(events.iter().filter_map(|&(second, deployment)| {
-            let mast = match deployment & !COARSE {
-                country if country & ABROAD != 0 => country,
-                own => (*of_deployment.get(usize::try_from(own).ok()?)?)?,
+            let place = match deployment & !COARSE {
+                country if country & ABROAD != 0 => AntennaId { mast: country, antenna: 0 },
+                number => (*of_deployment.get(usize::try_from(number).ok()?)?)?,
             };
-            Some(Sighting { second, mast, is_coarse: deployment & COARSE != 0 })
+            Some(Event { second, place })
         }));
-        let rank = |all: &[Sighting]| {
-            (all.iter().any(|it| !network.are_near(all[0].mast, it.mast)), all.len())
+        let rank = |all: &[Event]| {
+            let has_left =
+                all.iter().any(|event| !network.are_near(all[0].place.mast, event.place.mast));
+            (has_left, all.len())
         };
         if self.followed.is_empty() || rank(&self.other) > rank(&self.followed) {
             std::mem::swap(&mut self.followed, &mut self.other);
         }
     }
 
-    /// Appends the segments of the person whose devices were taken, and then those of half of the spells.
-    pub fn end_day(&mut self, (day, person): (u8, u32), out: &mut Vec<StayRow>) {
-        if let Some(&local) = self.ground.days.get(&day) {
-            let [all, half] = spells::thin(&self.followed, local, &mut self.other);
-            for (events, spells, is_thinned) in
-                [(&self.followed, all, false), (&self.other, half, true)]
-            {
-                let found =
-                    self.segmenter.segments(person, events, local, &self.ground.masts.network);
-                out.extend(found.map(|segment| StayRow {
-                    segment,
-                    is_thinned,
-                    spells: Some(spells),
-                }));
-            }
+    /// Appends the sightings of the person whose devices were taken.
+    pub fn end_day(&mut self, (day, person): (u8, u32), out: &mut Vec<Sighting>) {
+        if self.ground.days >> day & 1 == 1 {
+            joining::join(person, &mut self.followed, out);
         }
         self.followed.clear();
     }

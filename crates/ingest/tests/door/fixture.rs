@@ -15,7 +15,7 @@ use vault::cipher::is_encrypted;
 use vault::clock::SystemClock;
 use vault::instance::Instance;
 use vault::keys::TableKeys;
-use vault::stay::Segment;
+use vault::sighting::Sighting;
 use vault::table::{self, Source, Table};
 use vault::visit::{NO_HOUR, Records};
 use vault::{Snapshot, Vault};
@@ -188,14 +188,14 @@ impl World {
         rows.collect()
     }
 
-    /// The day of every segment, and the segment.
-    pub fn stays(&self) -> Vec<(String, Segment)> {
+    /// The day of every sighting, and the sighting.
+    pub fn stays(&self) -> Vec<(String, Sighting)> {
         let mut rows = Vec::new();
         let stays = self.snapshot().stays;
         for (day, path) in &stays.days {
             for batch in table::batches(stays.table(path)).unwrap() {
                 let batch = batch.unwrap();
-                let own = Segment::rows(&batch, 0..batch.num_rows(), path).unwrap();
+                let own = Sighting::rows(&batch, 0..batch.num_rows(), path).unwrap();
                 rows.extend(own.map(|it| (day.to_string(), it)));
             }
         }

@@ -239,9 +239,9 @@ impl Feed {
         for (day, person, site, hour, minutes) in world.web_rows() {
             add(person, format!("{day} {hour} on {site} for {minutes}"));
         }
-        for (day, mut segment) in world.stays() {
-            let tile = masts.mast(std::mem::take(&mut segment.mast)).map(|mast| &mast.shares);
-            add(std::mem::take(&mut segment.person), format!("{day} {segment:?} {tile:?}"));
+        for (day, mut sighting) in world.stays() {
+            let tile = masts.mast(std::mem::take(&mut sighting.mast)).map(|mast| &mast.shares);
+            add(std::mem::take(&mut sighting.person), format!("{day} {sighting:?} {tile:?}"));
         }
         let excluded = world.snapshot().excluded;
         persons.retain(|person, _| !excluded.contains(person));

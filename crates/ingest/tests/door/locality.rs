@@ -68,12 +68,12 @@ fn load(people: &[Person], without: &[usize]) -> World {
         std::fs::write(keys.join(name), [7; 32]).unwrap();
     }
     let cells = [
-        cell("near-1", 0, "", ""),
-        cell("near-2", 1, "", ""),
-        cell("far", 4_000, "", ""),
-        cell("gone", 0, "2020-01-01", "2026-10-01"),
+        cell("near-1", 0, "", "") + ",120",
+        cell("near-2", 1, "", "") + ",",
+        cell("far", 4_000, "", "") + ",",
+        cell("gone", 0, "2020-01-01", "2026-10-01") + ",0",
     ];
-    world.write("cells.csv", CELLS, &cells);
+    world.write("cells.csv", &format!("{CELLS},azimuth_angle"), &cells);
     let kept = |at: &usize| !without.contains(at);
     let all = |rows: fn(&Person) -> &Vec<String>| {
         let own = (0..people.len()).filter(kept).flat_map(|at| rows(&people[at]).clone());
@@ -109,8 +109,11 @@ fn views(world: &World) -> BTreeMap<u32, BTreeSet<String>> {
     for (day, person, site, hour, minutes) in world.web_rows() {
         add(person, format!("visit {day} {site} {hour} {minutes}"));
     }
-    for (day, it) in world.stays() {
-        add(it.person, format!("stay {day} {} {} {} {:?}", it.start, it.steps, it.mast, it.kind));
+    for (day, row) in world.stays() {
+        add(
+            row.person,
+            format!("stay {day} {} {} {} antenna {}", row.first, row.last, row.mast, row.antenna),
+        );
     }
     views
 }
@@ -122,7 +125,7 @@ fn without_any_one_person_all_others_rows_are_the_same_bit_for_bit() {
     let whole = load(&people, &[]);
     let all = views(&whole);
     assert!(all.len() > PEOPLE / 2 && all.values().map(BTreeSet::len).sum::<usize>() > 500);
-    assert!(all.values().flatten().filter(|it| it.ends_with("Stay")).count() > PEOPLE / 2);
+    assert!(all.values().flatten().filter(|row| row.ends_with("antenna 2")).count() > PEOPLE / 2);
     let mut gone = 0;
     for without in 0..PEOPLE {
         let rest = views(&load(&people, &[without]));

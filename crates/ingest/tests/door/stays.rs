@@ -1,5 +1,6 @@
-//! Stays in the vault: what is stored, in whichever order it comes, and when it goes.
+//! Sightings in the vault: what is stored, in whichever order it comes, and when it goes.
 
+mod antennas;
 mod at_rest;
 mod roaming;
 mod wrong;
@@ -11,6 +12,7 @@ use publication::View;
 use reference::Geography;
 use vault::clock::SystemClock;
 use vault::keys::Today;
+use vault::sighting::Sighting;
 use vault::{Vault, masts};
 
 use super::fixture::{CELLS, CUSTOMERS, EVENTS, World, adult, cell, event};
@@ -48,17 +50,20 @@ fn write_day(world: &World, day: u8, rows: &[String]) {
     world.write(&format!("events/2026-10-{day:02}.csv"), EVENTS, rows);
 }
 
+/// Each sighting as day, steps, mast and antenna: `02 9:00-9:15@1.2`, or `02 9:00@1` for one step at a whole mast.
 fn stays(world: &World) -> Vec<String> {
     let time = |step: u16| format!("{}:{:02}", step / 12, step % 12 * 5);
-    let all = world.stays().into_iter();
-    all.map(|(day, it)| {
-        format!("{} {:?} {}-{}@{}", &day[8..], it.kind, time(it.start), time(it.end()), it.mast)
-    })
-    .collect()
+    let text = |(day, row): (String, Sighting)| {
+        let until =
+            if row.last > row.first { format!("-{}", time(row.last)) } else { String::new() };
+        let antenna = if row.antenna > 0 { format!(".{}", row.antenna) } else { String::new() };
+        format!("{} {}{until}@{}{antenna}", &day[8..], time(row.first), row.mast)
+    };
+    world.stays().into_iter().map(text).collect()
 }
 
 const DAY: &str = "00:30@a-home 07:00@a-home 09:00@b-work 10:30@b-work";
-const STAYS: [&str; 2] = ["02 Stay 0:30-7:00@0", "02 Stay 9:00-10:30@1"];
+const STAYS: [&str; 4] = ["02 0:30@0", "02 7:00@0", "02 9:00@1", "02 10:30@1"];
 
 fn replace(world: &World, day: &str) {
     let options = IngestOptions { replace: Some(day.parse().unwrap()), ..IngestOptions::default() };
@@ -92,7 +97,7 @@ fn the_order_of_days_and_rows_that_come_early_change_no_stay() {
         write_day(&whole, day, &events(ONE, day, times));
     }
     whole.ingest().unwrap();
-    let rest = ["25 Undetermined 0:25-0:35@0", "25 Stay 22:00-23:30@1", "26 Stay 1:00-2:00@1"];
+    let rest = ["25 0:30@0", "25 22:00@1", "25 23:30@1", "26 1:00@1", "26 2:00@1"];
     assert_eq!(stays(&whole), [&STAYS[..], &rest].concat());
     let split = with_places(whole.twin());
     write_day(&split, 26, &[events(ONE, 26, days[1].1), events(ONE, 2, "09:00@b-work")].concat());
@@ -127,7 +132,7 @@ fn late_rows_leave_a_stored_day_of_stays_as_it_is_until_it_is_replaced() {
     assert!(again.unwrap().warnings.iter().any(|it| it.contains("--replace")));
     assert_eq!(stays(&world), before);
     replace(&world, "2026-10-02");
-    assert_eq!(stays(&world)[..2], [STAYS[0], "02 Stay 9:00-11:30@1"]);
+    assert_eq!(stays(&world)[..5], [&STAYS[..], &["02 11:30@1"]].concat());
 }
 
 #[test]
@@ -139,11 +144,14 @@ fn a_cell_that_moves_is_another_mast_and_renumbers_none() {
     write_day(&world, 3, &events(ONE, 3, DAY));
     let warnings = world.ingest().unwrap().warnings;
     assert!(warnings.iter().any(|it| it.contains("1 of 2 are over 500 m from")), "{warnings:?}");
-    assert_eq!(stays(&world), [STAYS[0], STAYS[1], "03 Stay 0:30-7:00@3", "03 Stay 9:00-10:30@1"]);
+    assert_eq!(
+        stays(&world),
+        [STAYS, ["03 0:30@3", "03 7:00@3", "03 9:00@1", "03 10:30@1"]].concat()
+    );
 }
 
 #[test]
-fn no_segment_and_no_share_is_at_a_sensitive_place() {
+fn no_sighting_and_no_share_is_at_a_sensitive_place() {
     let world = world();
     let clinic = &Geography::built_in().sectors[CLINIC];
     let place = format!("clinic,clinic,{},{},300", clinic.lat, clinic.lon);
@@ -163,10 +171,10 @@ fn a_person_can_see_their_stays_and_have_them_erased() {
     world.ingest().unwrap();
     let copy = serde_json::to_value(rights::export(&world.instance, ONE).unwrap()).unwrap();
     let work = &Geography::built_in().sectors[4_000];
-    let second = serde_json::json!({
-        "day": "2026-10-02", "from": "09:00", "minutes": 90, "kind": "stay", "mast": [work.lat, work.lon]
+    let third = serde_json::json!({
+        "day": "2026-10-02", "from": "09:00", "minutes": 5, "kind": "undetermined", "mast": [work.lat, work.lon]
     });
-    assert_eq!(copy[0]["periods"][0][1]["stay"][1], second);
+    assert_eq!(copy[0]["periods"][0][1]["stay"][2], third);
     let before = world.snapshot().stays.days[0].1.clone();
     rights::leave_out(&world.instance, ONE, Request::Erase, &SystemClock).unwrap();
     assert!(stays(&world).is_empty() && !before.exists());

@@ -6,13 +6,15 @@ use std::sync::Arc;
 use arrow::array::{UInt8Array, UInt16Array, UInt32Array};
 use publication::Period;
 use publication::dimension::Dimension;
-use reference::AgeBand;
+use reference::{AgeBand, Antenna, Antennas, Geography, MastAntennas};
 use serde::Serialize;
 
+use super::closures::MonthMasts;
+use super::sighting::Sighting;
 use super::stay::{LocalDay, STEP_MINUTES, Segment, SegmentKind, Stays};
 use super::table::{self, column};
 use super::visit::Records;
-use super::{Vault, homes, masts, people};
+use super::{Vault, homes, people};
 use crate::keys::Kept;
 use error::Result;
 
@@ -30,7 +32,7 @@ pub struct PersonCopy {
     pub visit: Vec<Visit>,
     /// How many further web records each day had, of which neither host nor time is stored.
     pub other_web_records: BTreeMap<String, Records>,
-    /// Day, time, length and mast.
+    /// Day, time, length, mast and antenna.
     pub stay: Vec<Stay>,
     /// The sectors of the night home, by how many months earlier it was.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
@@ -68,7 +70,7 @@ impl PersonCopy {
     }
 }
 
-/// Where the person stayed or passed.
+/// Where the person was seen.
 #[derive(Clone, Debug, Serialize)]
 pub struct Stay {
     day: String,
@@ -78,12 +80,46 @@ pub struct Stay {
     kind: SegmentKind,
     /// Latitude and longitude of the mast, degrees.
     mast: Option<(f64, f64)>,
+    /// The antenna, where the row names one, and not the whole mast.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    antenna: Option<AntennaCopy>,
     /// The code of the country (ITU-T E.212), for time abroad.
     #[serde(skip_serializing_if = "Option::is_none")]
     country: Option<u16>,
     /// Whether the time was spent in the country, but outside the geography. Where is not stored.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     outside_the_geography: bool,
+}
+
+/// What an antenna says of where a person was.
+#[derive(Clone, Debug, Serialize)]
+struct AntennaCopy {
+    /// Its number at the mast.
+    number: u8,
+    /// Latitude and longitude, degrees.
+    position: (f64, f64),
+    /// Degrees clockwise from north; none if it serves all around.
+    azimuth: Option<f64>,
+    /// Degrees.
+    beam_width: Option<f64>,
+    small_cell: bool,
+    /// The sectors of its coverage map.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    sectors: Vec<String>,
+}
+
+impl AntennaCopy {
+    fn of(number: u8, antenna: &Antenna, geography: &Geography) -> Self {
+        let sectors = antenna.sectors().filter_map(|(sector, _)| geography.sectors.get(sector));
+        Self {
+            number,
+            position: (antenna.lat, antenna.lon),
+            azimuth: antenna.azimuth,
+            beam_width: antenna.beam_width,
+            small_cell: antenna.is_small,
+            sectors: sectors.map(|sector| sector.code.clone()).collect(),
+        }
+    }
 }
 
 /// Attributes of the customer record.
@@ -123,7 +159,7 @@ impl Vault {
         self.keys(period, &Kept::ALL)?;
         let snapshot = self.snapshot_of_all_days(period)?;
         let land = Arc::clone(&snapshot.geography);
-        let stay = stays_of(&snapshot.stays, ordinals)?;
+        let stay = stays_of(&snapshot.stays, ordinals, &land)?;
         let guest = snapshot.stays.guests.iter().find(|it| ordinals.contains(&it.0));
         let mut copy =
             PersonCopy { stay, visitor_from: guest.map(|it| it.1), ..PersonCopy::default() };
@@ -192,26 +228,37 @@ impl Vault {
     }
 }
 
-fn stays_of(stays: &Stays, ordinals: &[u32]) -> Result<Vec<Stay>> {
-    let network = stays.masts.as_deref().map(masts::read).transpose()?.unwrap_or_default();
+fn stays_of(stays: &Stays, ordinals: &[u32], geography: &Geography) -> Result<Vec<Stay>> {
+    let masts = MonthMasts::read(stays.masts.as_deref())?;
+    // A person sees all that is stored, also of an antenna that was shut later.
+    let antennas =
+        Antennas::new(masts.antennas.values().flat_map(MastAntennas::open).cloned().collect());
     let mut all = Vec::new();
     for (date, path) in &stays.days {
         let day = LocalDay::new(*date, &stays.zone)?;
         table::read(stays.table(path), |batch| {
-            let rows = Segment::rows(batch, 0..batch.num_rows(), path)?;
-            all.extend(rows.filter(|it| ordinals.contains(&it.person)).map(|it| {
-                let hour = day.hour(it.start);
-                let minute = (it.start - day.span(hour..hour).start) * STEP_MINUTES % 60;
-                Stay {
-                    day: date.to_string(),
-                    from: format!("{hour:02}:{minute:02}"),
-                    minutes: u32::from(it.steps) * u32::from(STEP_MINUTES),
-                    kind: it.kind,
-                    mast: network.mast(it.mast).map(|it| (it.lat, it.lon)),
-                    country: it.country(),
-                    outside_the_geography: it.mast == super::stay::OUTSIDE,
-                }
-            }));
+            let rows = 0..batch.num_rows();
+            let rows =
+                Segment::rows(batch, rows.clone(), path)?.zip(Sighting::rows(batch, rows, path)?);
+            all.extend(rows.filter(|(row, _)| ordinals.contains(&row.person)).map(
+                |(it, sighting)| {
+                    let antenna =
+                        antennas.get(it.mast, sighting.antenna).filter(|_| sighting.antenna != 0);
+                    let hour = day.hour(it.start);
+                    let minute = (it.start - day.span(hour..hour).start) * STEP_MINUTES % 60;
+                    Stay {
+                        day: date.to_string(),
+                        from: format!("{hour:02}:{minute:02}"),
+                        minutes: u32::from(it.steps) * u32::from(STEP_MINUTES),
+                        kind: it.kind,
+                        mast: masts.open.mast(it.mast).map(|mast| (mast.lat, mast.lon)),
+                        antenna: antenna
+                            .map(|antenna| AntennaCopy::of(sighting.antenna, antenna, geography)),
+                        country: it.country(),
+                        outside_the_geography: it.mast == super::stay::OUTSIDE,
+                    }
+                },
+            ));
             Ok(())
         })?;
     }

@@ -1,7 +1,7 @@
-//! Stays as the vault keeps them: the segments of a person's day, in five-minute steps, each at a mast.
+//! The days of the table `stay`, their steps of five minutes, and their rows as segments at masts.
 //!
-//! Time without a segment is not stored: a short gap between two segments is part of a move, and a long one is
-//! unknown. Source: products §10.
+//! Formats up to 8 stored segments: runs of events at neighbouring masts. A day now has sightings (`sighting.rs`). Read
+//! as a segment, a sighting covers each step that it touches, so it may share a step with the next. Source: products §10.
 
 use std::ops::Range;
 use std::path::{Path, PathBuf};
@@ -177,14 +177,15 @@ impl Segment {
     }
 }
 
-/// A row of the table of stays. A person's day is there twice: as all its events show it, and as half of its spells do.
+/// A row of the table of stays. In formats 6 to 8 a person's day is there twice: as all its events show it, and as half of
+/// its spells do.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct StayRow {
     /// The segment.
     pub segment: Segment,
     /// Whether it was found in half of the spells.
     pub is_thinned: bool,
-    /// The spells that its day was found in, up to [`SPELLS_MAX`]; none in days of format 5 and before.
+    /// The spells that its day was found in, up to [`SPELLS_MAX`]; only in days of formats 6 to 8.
     pub spells: Option<u8>,
 }
 

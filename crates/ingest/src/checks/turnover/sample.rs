@@ -13,6 +13,7 @@ use parquet::file::metadata::RowGroupMetaData;
 use parquet::file::statistics::Statistics;
 use roaring::RoaringBitmap;
 use vault::manifest::damaged;
+use vault::sighting::has_antennas;
 use vault::stay::HOUR_STEPS;
 use vault::table::{Source, Table, column};
 
@@ -59,12 +60,18 @@ impl Sample {
         let unreadable = |cause: &dyn ToString| damaged(table, &cause.to_string());
         let reader = ParquetRecordBatchReaderBuilder::try_new(Source::from(table).open()?)
             .map_err(|cause| unreadable(&cause))?;
+        // A segment of formats up to 8 may be padded by a step on each side, which would carry its id over a seam.
+        let padding = u16::from(!has_antennas(reader.schema()));
         let groups = reader.metadata().row_groups();
         let wanted = (0..groups.len()).filter(|at| self.may_be_in(&groups[*at])).collect();
         let columns = ProjectionMask::roots(reader.parquet_schema(), 0..3);
         let reader = reader.with_row_groups(wanted).with_projection(columns).with_batch_size(8_192);
         for rows in reader.build().map_err(|cause| unreadable(&cause))? {
-            self.add(day, &rows.map_err(|cause| unreadable(&cause))?, table, layout)?;
+            let rows = rows.map_err(|cause| unreadable(&cause))?;
+            match layout {
+                Layout::Stays => self.add_steps(day, &rows, table, padding)?,
+                _ => self.add_hours(day, &rows, table, layout)?,
+            }
         }
         Ok(())
     }
@@ -78,21 +85,34 @@ impl Sample {
         next.is_some_and(|person| *person <= greatest)
     }
 
-    fn add(&mut self, day: usize, rows: &RecordBatch, table: &Table, layout: Layout) -> Result<()> {
+    fn add_steps(
+        &mut self,
+        day: usize,
+        rows: &RecordBatch,
+        table: &Table,
+        padding: u16,
+    ) -> Result<()> {
+        let short = |number| column::<UInt16Array>(rows, number, table);
+        let (starts, lengths) = (short(1)?, short(2)?);
+        self.for_each_row(column(rows, 0, table)?, |trace, row| {
+            let first = starts.value(row) + padding;
+            let last = first + lengths.value(row).saturating_sub(1 + 2 * padding);
+            for hour in first / HOUR_STEPS..=last / HOUR_STEPS {
+                trace.see(day * DAY + usize::from(hour).min(DAY - 1), None);
+            }
+        });
+        Ok(())
+    }
+
+    fn add_hours(
+        &mut self,
+        day: usize,
+        rows: &RecordBatch,
+        table: &Table,
+        layout: Layout,
+    ) -> Result<()> {
         let persons: &UInt32Array = column(rows, 0, table)?;
         let short = |number| column::<UInt16Array>(rows, number, table);
-        if layout == Layout::Stays {
-            let (starts, lengths) = (short(1)?, short(2)?);
-            self.for_each_row(persons, |trace, row| {
-                // A segment may be padded by a step on each side, which would carry its id over a seam.
-                let first = starts.value(row) + 1;
-                let last = first + lengths.value(row).saturating_sub(3);
-                for hour in first / HOUR_STEPS..=last / HOUR_STEPS {
-                    trace.see(day * DAY + usize::from(hour).min(DAY - 1), None);
-                }
-            });
-            return Ok(());
-        }
         let hours: &UInt8Array = column(rows, 2, table)?;
         let districts = (layout == Layout::Presence).then(|| short(1)).transpose()?;
         self.for_each_row(persons, |trace, row| {

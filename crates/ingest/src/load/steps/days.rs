@@ -59,9 +59,8 @@ impl Load<'_> {
         let stays =
             masts.as_ref().map(|_| self.writer::<StayTable>(intake, declared, &self.record.stay));
         let mut stays = stays.transpose()?;
-        let days = self.calendar.days().filter(|it| with_stays >> it.0 & 1 == 1);
-        let ground =
-            masts.map(|it| StayGround::new(it, days, &self.instance.zone())).transpose()?;
+        let days = with_stays & self.calendar.set(|date| self.period.contains(date));
+        let ground = masts.map(|masts| StayGround { masts, days });
         let of = Of::Events(Box::new(Places::new(
             intake.cells.deployments(),
             &intake.shut,

@@ -1,4 +1,4 @@
-//! The network that stays are found in: built when cells change, and shut where places are sensitive.
+//! The network that sightings name: built when cells change, and shut where places are sensitive.
 
 use std::sync::Arc;
 
@@ -11,7 +11,7 @@ use crate::record::coordinates::Locator;
 use crate::record::fields::sensitive_places::{LATITUDE, LONGITUDE, RADIUS_M};
 use crate::removal::sensitive_places::checked;
 use crate::reports::load_report::IngestReport;
-use crate::seal::Masts;
+use crate::seal::{AntennaId, Masts};
 use crate::sources::discovery::SourceFile;
 use error::Result;
 use vault::closures::{MonthDays, MonthMasts};
@@ -76,26 +76,29 @@ impl Load<'_> {
         }
     }
 
-    /// Whether each deployment is shut, and what stays are found with, if they are stored.
+    /// Whether each deployment is shut, and what sightings are made with, if they are stored.
     pub(super) fn shut_cells(
         &self,
         cells: &Cells,
         masts: &MonthMasts,
     ) -> (Vec<bool>, Option<Masts>) {
-        let (_, mut of_deployment) = cells.mast_sites();
-        let shut = of_deployment
+        let (_, mut open_masts) = cells.mast_sites();
+        let shut = open_masts
             .iter_mut()
             .map(|mast| mast.take_if(|it| masts.is_shut(*it)).is_some())
             .collect();
         let has_stays = self.keeps_stays() && !cells.is_empty();
-        (
-            shut,
-            has_stays.then(|| Masts {
+        let of_stays = has_stays.then(|| {
+            let places = open_masts.iter().zip(cells.antennas(&open_masts, &masts.antennas));
+            Masts {
                 network: masts.counted.clone(),
-                of_deployment,
+                of_deployment: places
+                    .map(|(mast, antenna)| mast.map(|mast| AntennaId { mast, antenna }))
+                    .collect(),
                 is_outside: Territory::masts_outside(&self.geography, &masts.counted),
-            }),
-        )
+            }
+        });
+        (shut, of_stays)
     }
 
     /// Stores the masts, with the days that this batch sealed under them, and reports a change of those that are shut.

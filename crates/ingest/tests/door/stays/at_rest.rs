@@ -56,7 +56,7 @@ fn a_lost_or_replaced_key_is_a_fault_and_no_second_one_is_made() {
     assert_eq!(world.ingest().unwrap_err().code(), "F19");
     fs::write(&key, own).unwrap();
     world.ingest().unwrap();
-    assert!(check().is_ok() && stays(&world).len() == 4);
+    assert!(check().is_ok() && stays(&world).len() == 8);
 }
 
 #[test]

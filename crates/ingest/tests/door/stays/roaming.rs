@@ -3,7 +3,6 @@
 use ingest::IngestReport;
 use ingest::rights::{self, Request};
 use vault::clock::SystemClock;
-use vault::stay::SegmentKind;
 
 use super::{DAY, EVENTS, ONE, STAYS, World, events, stays, world};
 
@@ -43,14 +42,14 @@ fn a_customer_abroad_has_a_country_and_no_presence() {
             ),
         ],
     );
-    let found = world.stays().into_iter().map(|(_, it)| (it.kind, it.country(), it.start / 12));
-    let abroad = |country, hour| (SegmentKind::Abroad, Some(country), hour);
-    let expected = [(SegmentKind::Stay, None, 0), abroad(208, 12), abroad(262, 18)];
+    let found = world.stays().into_iter().map(|(_, row)| (row.country(), row.first / 12));
+    let (france, germany) = (Some(208), Some(262));
+    let expected = [(None, 0), (None, 7), (france, 12), (france, 13), (germany, 18), (germany, 19)];
     assert_eq!(found.collect::<Vec<_>>(), expected);
     assert_eq!(report.rows["events"].quarantined, [("unknown_country", 1)].into());
     assert!(world.presence().iter().all(|it| it.3 < 18));
     let copy = serde_json::to_value(rights::export(&world.instance, ONE).unwrap()).unwrap();
-    assert_eq!(copy[0]["periods"][0][1]["stay"][1]["country"], 208);
+    assert_eq!(copy[0]["periods"][0][1]["stay"][2]["country"], 208);
 }
 
 #[test]
@@ -69,12 +68,15 @@ fn a_visitor_has_stays_and_a_country_is_no_customer_and_can_be_erased() {
     assert_eq!((report.people.total, report.rows["events"].kept), (1, 8));
     load(&world, 3, &[("guest-1", 208, DAY), ("guest-2", 262, DAY)]);
     let persons = || world.stays().iter().map(|it| it.1.person).collect::<Vec<_>>();
-    assert_eq!(persons(), [0, 0, 1, 1, 1, 1, 2, 2]);
+    assert_eq!(persons(), [[0; 4], [1; 4], [1; 4], [2; 4]].concat());
     let snapshot = world.snapshot();
     assert_eq!((snapshot.stays.guests, snapshot.excluded), (vec![(1, 208), (2, 262)], vec![1, 2]));
     assert!(world.presence().iter().all(|it| it.1 == 0));
 
     rights::leave_out(&world.instance, "guest-1", Request::Erase, &SystemClock).unwrap();
     load(&world, 4, &[("guest-1", 208, DAY)]);
-    assert_eq!((persons(), world.snapshot().stays.guests), (vec![0, 0, 2, 2], vec![(2, 262)]));
+    assert_eq!(
+        (persons(), world.snapshot().stays.guests),
+        ([[0; 4], [2; 4]].concat(), vec![(2, 262)])
+    );
 }

@@ -36,11 +36,11 @@ fn a_day_without_topology_refuses_the_load_or_stays_empty_until_it_is_replaced()
     with_gap(&world);
     let report = world.ingest().unwrap();
     assert!(report.warnings.iter().any(|it| it.contains("2026-10-03 is sealed without any rows")));
-    assert!(stays(&world).len() == 4 && stays(&world).iter().all(|it| !it.starts_with("03")));
+    assert!(stays(&world).len() == 8 && stays(&world).iter().all(|it| !it.starts_with("03")));
     world.write("cells.csv", CELLS, &[cell("a-home", 0, "", ""), cell("b-work", 4_000, "", "")]);
     assert!(world.ingest().unwrap().warnings.iter().all(|it| !it.contains("earlier topology")));
     replace(&world, "2026-10-03");
-    assert_eq!(stays(&world)[2..4], ["03 Stay 0:30-7:00@0", "03 Stay 9:00-10:30@1"]);
+    assert_eq!(stays(&world)[4..8], ["03 0:30@0", "03 7:00@0", "03 9:00@1", "03 10:30@1"]);
 }
 
 #[test]
@@ -69,7 +69,7 @@ fn a_cell_at_impossible_coordinates_makes_no_stay_and_interrupts_none() {
 }
 
 #[test]
-fn a_stay_through_a_clock_change_has_its_true_length() {
+fn steps_are_counted_through_a_clock_change() {
     for (period, day, from, to, hours) in [
         ("2026-10", 25, "00:00:00+01:00", "04:00:00+00:00", 5),
         ("2026-03", 29, "00:00:00+00:00", "04:00:00+01:00", 3),
@@ -78,7 +78,7 @@ fn a_stay_through_a_clock_change_has_its_true_length() {
         let rows = [from, to].map(|it| event(ONE, &format!("{period}-{day}T{it}"), "a-home"));
         world.write(&format!("events/{period}-{day}.csv"), EVENTS, &rows);
         world.ingest_as(period, None).unwrap();
-        assert_eq!(stays(&world), [format!("{day} Stay 0:00-{hours}:00@0")]);
+        assert_eq!(stays(&world), [format!("{day} 0:00@0"), format!("{day} {hours}:00@0")]);
     }
 }
 
@@ -101,18 +101,21 @@ fn a_source_whose_clock_is_hours_off_is_reported() {
 }
 
 #[test]
-fn a_person_who_never_moves_has_one_stay_a_day() {
+fn a_person_who_never_moves_has_one_sighting_a_day_if_events_are_under_ten_minutes_apart() {
     let world = world();
-    let times: Vec<String> = (0..24).map(|hour| format!("{hour:02}:30@a-home")).collect();
+    let times: Vec<String> = (0..1_440)
+        .step_by(9)
+        .map(|minute| format!("{:02}:{:02}@a-home", minute / 60, minute % 60))
+        .collect();
     for day in [2, 3] {
         write_day(&world, day, &events(ONE, day, &times.join(" ")));
     }
     world.ingest().unwrap();
-    assert_eq!(stays(&world), ["02 Stay 0:30-23:30@0", "03 Stay 0:30-23:30@0"]);
+    assert_eq!(stays(&world), ["02 0:00-23:50@0", "03 0:00-23:50@0"]);
 }
 
 #[test]
-fn a_hundred_thousand_events_of_one_person_make_at_most_a_segment_a_step_and_change_nobody_else() {
+fn a_hundred_thousand_events_of_one_person_make_at_most_nine_rows_a_step_and_change_nobody_else() {
     let (world, mut rng) = (world(), fastrand::Rng::with_seed(1));
     world.write("customers.csv", CUSTOMERS, &[adult(ONE), adult("test-000003")]);
     let mut cells = vec![cell("a-home", 0, "", ""), cell("b-work", 4_000, "", "")];
@@ -128,8 +131,8 @@ fn a_hundred_thousand_events_of_one_person_make_at_most_a_segment_a_step_and_cha
     world.ingest().unwrap();
     let (calm, restless): (Vec<_>, Vec<_>) =
         world.stays().into_iter().partition(|it| it.1.mast < 2);
-    let calm: Vec<_> = calm.iter().map(|it| (it.1.start, it.1.end())).collect();
-    assert_eq!(calm, [(6, 84), (108, 126)]);
-    assert!((1..=288).contains(&restless.len()), "{}", restless.len());
-    assert!(restless.windows(2).all(|it| it[0].1.end() <= it[1].1.start));
+    let calm: Vec<_> = calm.iter().map(|it| it.1.first).collect();
+    assert_eq!(calm, [6, 84, 108, 126]);
+    assert!((1..=9 * 288).contains(&restless.len()), "{}", restless.len());
+    assert!(restless.windows(2).all(|it| it[0].1.last <= it[1].1.first));
 }
