@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::mapping::ContractMode;
 use crate::readers::rows::{column_name, column_names, raw_column_names};
 use crate::record::characters::as_heading;
-use crate::record::schema::Class;
+use crate::record::schema::{ANTENNA_COLUMNS, Class};
 use crate::sources::discovery::SourceFile;
 use crate::sources::side_files::SideFiles;
 use error::Code;
@@ -82,11 +82,18 @@ fn refused(file: &SourceFile, contract: &BTreeSet<String>, new: &[String]) -> Er
     };
     let (known, new): (Vec<_>, Vec<_>) =
         (contract.iter().map(shown).collect(), new.iter().map(shown).collect());
+    let is_of_antennas = |name: &String| ANTENNA_COLUMNS.contains(&name.as_str());
+    let remedy = if file.mapping.class == Class::Cells && new.iter().all(is_of_antennas) {
+        format!(
+            "to tell the antennas of a mast apart, add columns_if_present = {ANTENNA_COLUMNS:?} above [columns] in the mapping"
+        )
+    } else {
+        "find out what they contain; then set contract = \"evolve\", \"discard_row\" or \"discard_value\" in the \
+         mapping"
+            .to_owned()
+    };
     Error::input(Code::I36, format!("the file has new columns: {}", new.join(", ")))
         .at(format!("{}, {}", file.mapping.path.display(), file.path.display()))
         .allowed(format!("the known columns: {}", known.join(", ")))
-        .remedy(
-            "find out what they contain; then set contract = \"evolve\", \"discard_row\" or \"discard_value\" in the \
-             mapping",
-        )
+        .remedy(remedy)
 }

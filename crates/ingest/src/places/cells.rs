@@ -200,17 +200,25 @@ impl Cells {
     /// gets the antenna that its cell has now.
     #[must_use]
     pub fn antennas(&self, masts: &[Option<u32>], known: &BTreeMap<u32, MastAntennas>) -> Vec<u8> {
-        let name_of_origin: HashMap<u32, &str> = (self.by_cell.iter())
-            .filter_map(|(name, (numbers, _))| {
-                Some((self.origin(numbers.start)?, str::from_utf8(name).ok()?))
-            })
-            .collect();
-        let antenna = |((deployment, origin), mast): ((&Deployment, &u32), &Option<u32>)| {
+        let antenna = |((deployment, name), mast): ((&Deployment, &str), &Option<u32>)| {
             let days = u32::try_from(deployment.days() >> FIRST_DAY).ok()?;
-            Some(known.get(mast.as_ref()?)?.number_of(name_of_origin.get(origin)?, days))
+            Some(known.get(mast.as_ref()?)?.number_of(name, days))
         };
-        let all = self.deployments.iter().zip(&self.origins).zip(masts);
+        let all = self.deployments.iter().zip(self.names()).zip(masts);
         all.map(antenna).map(Option::unwrap_or_default).collect()
+    }
+
+    /// The name of the cell of each deployment.
+    #[must_use]
+    pub fn names(&self) -> Vec<&str> {
+        let named = self.by_cell.iter().filter_map(|(name, (numbers, _))| {
+            Some((self.origin(numbers.start)?, str::from_utf8(name).ok()?))
+        });
+        let by_origin: HashMap<u32, &str> = named.collect();
+        self.origins
+            .iter()
+            .map(|origin| by_origin.get(origin).copied().unwrap_or_default())
+            .collect()
     }
 
     fn origin(&self, deployment: u32) -> Option<u32> {

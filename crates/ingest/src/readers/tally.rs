@@ -352,6 +352,10 @@ impl Tally {
                 "check which columns have the coordinates; if this many rows really have none (planned masts, for \
                  example), raise max_bad_share in the mapping"
             }
+            Some(Reason::BadAngle) => {
+                "give azimuth_angle and horizontal_beam_width in degrees from 0 to 360; if a value such as -1 means \
+                 none, add azimuth_angle = { absent = [\"-1\"] } under [values] in the mapping"
+            }
             _ => "correct the file or its mapping; docs/mapping.md explains each reason",
         }
     }

@@ -54,6 +54,9 @@ pub struct WaitingRow {
     second: u32,
     /// The district or the site; none for a web record that is no visit.
     what: Option<String>,
+    /// The operator's name of the cell of an event.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    cell: Option<String>,
     /// Calls, texts and kilobytes.
     #[serde(skip_serializing_if = "Option::is_none")]
     activity: Option<[u32; 3]>,
@@ -83,24 +86,30 @@ pub fn rows_of(
         sites.site(Key::unpack_hit(key.pack(), beside).0.what).map(|it| it.domain.clone())
     };
     let mut waiting = Vec::new();
-    let mut add = |table: &TableRecord, what: &dyn Fn(Key, u32) -> Option<String>| {
-        let Some(stored) = &table.held else { return Ok(()) };
-        read(&vault.table(stored)?, |rows| {
-            let own = rows
-                .iter()
-                .map(|it| (Key::unpack(it.key), it))
-                .filter(|it| ordinals.contains(&it.0.person));
-            waiting.extend(own.map(|(key, row)| WaitingRow {
-                day: calendar.date(key.day).map_or_else(String::new, |it| it.to_string()),
-                second: key.second,
-                what: what(key, row.beside),
-                activity: (row.activity != 0).then(|| row.used()),
-            }));
-            Ok(())
-        })
-    };
-    add(&record.presence, &district)?;
-    add(&record.visit, &site)?;
+    let mut add =
+        |table: &TableRecord, what: &dyn Fn(Key, u32) -> Option<String>, cells: &[&str]| {
+            let Some(stored) = &table.held else { return Ok(()) };
+            read(&vault.table(stored)?, |rows| {
+                let own = rows
+                    .iter()
+                    .map(|it| (Key::unpack(it.key), it))
+                    .filter(|it| ordinals.contains(&it.0.person));
+                waiting.extend(own.map(|(key, row)| {
+                    WaitingRow {
+                        day: calendar.date(key.day).map_or_else(String::new, |it| it.to_string()),
+                        second: key.second,
+                        what: what(key, row.beside),
+                        cell: usize::try_from(row.beside & !COARSE)
+                            .ok()
+                            .and_then(|number| Some((*cells.get(number)?).to_owned())),
+                        activity: (row.activity != 0).then(|| row.used()),
+                    }
+                }));
+                Ok(())
+            })
+        };
+    add(&record.presence, &district, &cells.names())?;
+    add(&record.visit, &site, &[])?;
     Ok(waiting)
 }
 

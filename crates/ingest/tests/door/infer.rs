@@ -588,3 +588,16 @@ fn records_of_a_probe_are_events_whatever_their_cell_is_called() {
         assert!(proposal.text.contains(line), "{}", proposal.text);
     }
 }
+
+#[test]
+fn the_direction_and_size_of_cells_are_proposed_but_a_technology_is_no_size() {
+    let cells = |kind: &str| {
+        rows("Cell ID,Lat,Lon,Azimuth,Vertical beam width,Cell type", |row| {
+            format!("c{row},53.4{row},-2.2{row},{},9,{kind}", 35 * row)
+        })
+    };
+    let lines = ["azimuth_angle = \"Azimuth\"", "cell_type = \"Cell type\""];
+    check("cells.csv", &cells("Micro"), "cells", &lines, 0);
+    let text = propose(&[("cells.csv", cells("LTE").as_bytes())]).remove(0).text;
+    assert!(!text.contains("cell_type =") && !text.contains("horizontal_beam_width ="), "{text}");
+}

@@ -160,7 +160,7 @@ fn rows_that_wait_for_their_day_are_in_a_copy_and_go_with_a_purge() {
         .unwrap()
         .to_owned();
     let expected = serde_json::json!([
-        { "day": "2026-10-04", "second": 1_800, "what": district },
+        { "day": "2026-10-04", "second": 1_800, "what": district, "cell": "north-1" },
         { "day": "2026-10-04", "second": 900, "what": host },
     ]);
     assert_eq!(waiting, expected);

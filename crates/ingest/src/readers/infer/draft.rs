@@ -350,7 +350,8 @@ impl Draft {
                 values::thousands(column, found, lines);
                 values::duration(found, lines);
             }
-            Kind::Flag | Kind::Code(_) => {
+            // The sizes of cells are proposed only if all their words are known.
+            Kind::Flag | Kind::Code(_) if name != "cell_type" => {
                 let names: Vec<String> = self.columns.iter().map(|it| plain(&it.name)).collect();
                 values::words(column, found, &names, lines);
             }

@@ -120,6 +120,8 @@ fn a_later_list_changes_the_meaning_of_no_stored_or_waiting_row() {
     // The second row waits for its day, and its cell is listed again meanwhile.
     write_day(&world, 2, &[events(ONE, 2, "09:00@b"), events(ONE, 3, "00:10@c")].concat());
     world.ingest().unwrap();
+    let copy = serde_json::to_value(rights::export(&world.instance, ONE).unwrap()).unwrap();
+    assert_eq!(copy[0]["periods"][0][1]["waiting"][0]["cell"], "c");
     list(&world, &[("a", "0,,"), ("b", "30,,"), ("c", "240,,")]);
     load_day(&world, 3, "09:00@a 10:00@b");
     assert_eq!(azimuths_of_rows(&world), [120.0, 240.0, 0.0, 30.0].map(Some));
@@ -187,7 +189,7 @@ fn a_place_that_is_listed_later_shuts_every_antenna_of_its_mast() {
 #[test]
 fn a_wrong_angle_or_type_refuses_the_list_with_its_cause() {
     for (beam, cause) in [
-        ("-1,65,", "bad_angle"),
+        ("-1,65,", "degrees from 0 to 360"),
         ("120,650,", "bad_angle"),
         ("NE,65,", "azimuth_angle"),
         ("120,65,LTE", "cell_type"),
@@ -217,6 +219,19 @@ fn a_mapping_that_does_not_ask_for_antennas_reads_none() {
     list(&world, &[("a", "NE,wide,LTE")]);
     load_day(&world, 2, "09:00@a");
     assert_eq!(stays(&world), ["02 9:00@0"]);
+}
+
+#[test]
+fn an_earlier_mapping_whose_list_gains_the_columns_is_told_what_to_add() {
+    let world = world();
+    world.map("cells", "\ncolumns_if_present", "\n# columns_if_present");
+    load_day(&world, 2, "09:00@a-home");
+    list(&world, &[("a-home", "90,65,")]);
+    let refused = world.ingest().unwrap_err();
+    assert!(
+        refused.code() == "I36" && refused.to_string().contains("add columns_if_present = [\"az"),
+        "{refused}"
+    );
 }
 
 #[test]

@@ -87,3 +87,18 @@ fn maps_overrule_tiles_unless_none_serves_the_place() {
     assert_eq!(serving([0.0, 1.0, 0.0]), [1], "unless no other cell is there");
     assert_eq!(serving([0.0; 3]), [0]);
 }
+
+#[test]
+fn the_stored_map_of_an_antenna_serves_a_place_unless_its_part_there_is_faint() {
+    let (place, geography) =
+        (SensitivePlace::new(degrees([0.0, 0.35]), 50.0), Geography::built_in());
+    let clinic = Atlas::new(geography).position(place.latitude, place.longitude).unwrap();
+    let antenna = |mast, at_clinic| {
+        let mut antenna = Antenna::new(mast, 0.0, 0.0);
+        antenna.map = crate::SectorShare::list([(0, 1_000 - at_clinic), (clinic, at_clinic)]);
+        antenna
+    };
+    let antennas =
+        [antenna(0, 9), antenna(1, 11), Antenna::new(2, place.latitude, place.longitude)];
+    assert_eq!(serving_antennas(&[place], antennas.iter(), geography), [1].into());
+}
