@@ -8,6 +8,8 @@ mod backups;
 mod released;
 #[path = "keeping/sensitive.rs"]
 mod sensitive;
+#[path = "keeping/sightings.rs"]
+mod sightings;
 #[path = "keeping/surface.rs"]
 mod surface;
 #[path = "keeping/upgrades.rs"]

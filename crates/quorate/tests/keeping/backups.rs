@@ -35,6 +35,14 @@ impl World {
         let small = ["--subscribers", "4000", "--events", "1", "--pages", "1", "--seed", "7"];
         let day = ["simulate", "--dir", "operator", "--days", "1", "--first-day", day];
         self.data(&[&day[..], &small].concat());
+        // The simulator's cells have directions, which the mapping of an earlier version does not name.
+        let mapping = self.path("data/mapping/cells.toml");
+        let columns =
+            r#"columns_if_present = ["azimuth_angle", "horizontal_beam_width", "cell_type"]"#;
+        let text = fs::read_to_string(&mapping).unwrap();
+        if !text.contains(columns) {
+            fs::write(mapping, format!("{columns}\n{text}")).unwrap();
+        }
     }
 
     /// Runs `quorate keys …` with a passphrase.
