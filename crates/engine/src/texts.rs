@@ -109,7 +109,7 @@ mod tests {
             let is_internal = matches!(text, Text::Dpia | Text::Lia | Text::Record);
             assert_eq!(written.contains("| acme | not stated | a \\| b |"), is_internal, "{name}");
             assert_eq!(written.contains("acme"), is_internal, "{name}");
-            assert!(written.contains("by mast and to 5 minutes, for 40 days"), "{name}");
+            assert!(written.contains("which antenna of which mast each phone used, and when, to 5 minutes, for 40 days"), "{name}");
             let path = format!("{}/templates/texts/{name}.md", env!("CARGO_MANIFEST_DIR"));
             for slot in std::fs::read_to_string(path).unwrap_or_default().split("{{").skip(1) {
                 let slot = slot.split_once("}}").unwrap().0;

@@ -18,7 +18,7 @@ use vault::requests;
 pub const TECHNIQUES: [(&str, &str); 7] = [
     ("Subscriber ids are replaced by keyed hashes, with a new key each month", "pseudonymisation"),
     (
-        "Masts become districts and times become hours, except in stays; years of birth become age bands",
+        "Cells become districts and times become hours, except for stays, which need antennas and steps of 5 minutes; years of birth become age bands",
         "generalisation",
     ),
     ("What one person adds to a table is limited", "top coding, sampling"),

@@ -111,11 +111,12 @@ fn more_kept(instance: &Instance, policy: &Policy) -> Result<String> {
 /// What is kept of stays, which are finer than any other record.
 fn stays(days: u16, are_kept: bool) -> String {
     if !are_kept {
-        return "We do not store the masts that a phone used.".to_owned();
+        return "We do not store the masts or antennas that a phone used.".to_owned();
     }
     format!(
-        "We also store where each phone stayed or passed, by mast and to 5 minutes, for {days} days after the end of the \
-         month. From that we infer trips, and where people sleep and work. For a phone abroad we store the country instead."
+        "We also store which antenna of which mast each phone used, and when, to 5 minutes, for {days} days after the end \
+         of the month. An antenna serves one direction from its mast, or a single street or building. From that we infer \
+         stays and trips, and where people sleep and work. For a phone abroad we store the country instead."
     )
 }
 
