@@ -3,7 +3,7 @@
 use crate::cargo::cargo;
 
 /// These crates compile without DataFusion, including their tests, so the first failing test takes seconds.
-const QUICK: [&str; 18] = [
+const QUICK: [&str; 19] = [
     "access",
     "backup",
     "engine",
@@ -18,6 +18,7 @@ const QUICK: [&str; 18] = [
     "reference",
     "register",
     "simulator",
+    "stays",
     "twin",
     "validation",
     "verifier",
@@ -25,10 +26,14 @@ const QUICK: [&str; 18] = [
 ];
 
 /// What a crate never depends on: our crates, then libraries.
-const NEVER: [(&str, &str); 26] = [
+const NEVER: [(&str, &str); 27] = [
     ("error", "quorate- arrow datafusion tokio"),
     ("privacy", "quorate- arrow datafusion tokio jiff"),
     ("reference", "quorate- arrow datafusion tokio"),
+    (
+        "stays",
+        "quorate-vault quorate-privacy quorate-publication quorate-simulator arrow jiff tokio",
+    ),
     ("register", "quorate- tlog_tiles signed_note tokio"),
     ("verifier", "quorate-engine quorate-witness tokio"),
     ("witness", "quorate-ledger quorate-privacy quorate-engine arrow datafusion"),

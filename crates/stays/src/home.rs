@@ -1,0 +1,136 @@
+//! The usual home: where a person spends most evenings and nights, by preference near their address.
+//!
+//! Somebody sleeps at the address for 7 nights and is evacuated for 21. The address scores 7 × 10 and the shelter 21,
+//! so the person lives at the address and visits the shelter. Without a night at the address, the shelter is the home.
+//! The home depends on nothing that is learned, so it is the same in every release of the same days.
+
+use crate::calendar::Calendar;
+use crate::geometry::{Centroid, Position};
+use crate::model::Sighting;
+use crate::network::Network;
+use crate::numbers::{Dice, float};
+use crate::parameters::{
+    FIRM_HOME_NIGHTS, HOME_AT_ADDRESS, HOME_BY_DAY, HOME_IN_SIGHT_ODDS, NIGHT_SHARE_AT_HOME,
+    NIGHT_SHARE_ON_VISITS, VISITOR_DAYS_SHARE_MAX,
+};
+
+/// Where a person usually lives.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Home {
+    /// The antenna that serves it most; [`Network::outside`] if it lies where no event comes from.
+    pub antenna: u32,
+    /// A point that is drawn around it; none outside.
+    pub position: Option<Position>,
+    /// Whether its antenna may serve the person's address.
+    pub is_at_address: bool,
+    /// Whether enough nights show it to tell a move or a wrong address from chance.
+    pub is_firm: bool,
+}
+
+/// The bands of three hours in which a person was seen at one antenna. The sightings of a band share it.
+#[derive(Clone, Copy, Default)]
+struct Use {
+    antenna: u32,
+    by_day: f32,
+    /// From 21:00 to 06:00.
+    by_night: f32,
+    /// A bit for each night, by the position of the day on which it ends.
+    nights: u64,
+}
+
+impl Use {
+    fn add(&mut self, other: &Self) {
+        self.by_day += other.by_day;
+        self.by_night += other.by_night;
+        self.nights |= other.nights;
+    }
+
+    /// Whether these bands are likelier those of a home than those of a place that is only visited.
+    fn is_like_a_home(&self) -> bool {
+        let (home, visit) = (NIGHT_SHARE_AT_HOME, NIGHT_SHARE_ON_VISITS);
+        let evidence =
+            self.by_night * (home / visit).ln() + self.by_day * ((1.0 - home) / (1.0 - visit)).ln();
+        evidence + HOME_IN_SIGHT_ODDS.ln() > 0.0
+    }
+}
+
+impl Home {
+    /// The home of the person with these sightings and this token. `serves_address` is asked of each antenna in use.
+    #[must_use]
+    pub fn of(
+        (sightings, token): (&[Sighting], u32),
+        (network, calendar): (&Network, &Calendar),
+        serves_address: impl Fn(u32) -> bool,
+    ) -> Self {
+        let uses = uses(sightings, calendar);
+        let score = |used: &Use| {
+            let factor = if serves_address(used.antenna) { HOME_AT_ADDRESS } else { 1.0 };
+            factor * (used.by_night + HOME_BY_DAY * used.by_day)
+        };
+        let in_country = uses.iter().filter(|used| used.antenna != network.abroad());
+        let scored = in_country.map(|used| (score(used), used.antenna));
+        let best = scored.max_by(|one, other| one.0.total_cmp(&other.0));
+        let outside = Self {
+            antenna: network.outside(),
+            position: None,
+            is_at_address: false,
+            is_firm: false,
+        };
+        let Some((_, antenna)) = best.filter(|best| best.1 != network.outside()) else {
+            return outside;
+        };
+
+        // The antennas within two spacings serve the same home.
+        let leading = network.antenna(antenna);
+        let (mut at_home, mut everywhere) = (Use::default(), Use::default());
+        let (mut centroid, mut antennas) = (Centroid::default(), 0);
+        for used in &uses {
+            let other = network.antenna(used.antenna);
+            everywhere.add(used);
+            if leading.squared_distance(other) <= (2.0 * leading.spacing_m).powi(2) {
+                at_home.add(used);
+                centroid
+                    .add(other.middle, (used.by_night + HOME_BY_DAY * used.by_day) / other.area);
+                antennas += usize::from(used.by_night > 0.0);
+            }
+        }
+
+        // A feed of one region sees commuters and guests from elsewhere only while they visit.
+        let days_seen = sightings
+            .chunk_by(|one, next| calendar.day(one.first) == calendar.day(next.first))
+            .count();
+        let is_often_seen = float(days_seen) > VISITOR_DAYS_SHARE_MAX * float(calendar.days());
+        let is_at_address = serves_address(antenna);
+        if !(is_at_address || is_often_seen && at_home.is_like_a_home()) {
+            return outside;
+        }
+        let nights_needed =
+            FIRM_HOME_NIGHTS.min(crate::numbers::number(calendar.days().div_ceil(2)));
+        let is_firm = at_home.nights.count_ones() >= nights_needed
+            && 2.0 * at_home.by_night >= everywhere.by_night;
+        let scatter = |mean| network.scattered(mean, (antenna, antennas), Dice { token });
+        Self { antenna, position: centroid.position().map(scatter), is_at_address, is_firm }
+    }
+}
+
+/// The use of each antenna, ascending by its number.
+fn uses(sightings: &[Sighting], calendar: &Calendar) -> Vec<Use> {
+    let mut uses: Vec<Use> = Vec::new();
+    let parts: Vec<Sighting> = crate::places::cut_at_bands(sightings, calendar).collect();
+    for band in parts.chunk_by(|one, next| next.first < calendar.band_end(one.first)) {
+        let (step, share) = (band[0].first, 1.0 / float(band.len()));
+        let (day, hour) = (calendar.day(step), calendar.hour(step));
+        let part = if (6..21).contains(&hour) {
+            Use { by_day: share, ..Use::default() }
+        } else {
+            Use { by_night: share, nights: 1 << (day + usize::from(hour >= 21)), ..Use::default() }
+        };
+        for &Sighting { antenna, .. } in band {
+            match uses.binary_search_by_key(&antenna, |used| used.antenna) {
+                Ok(position) => uses[position].add(&part),
+                Err(position) => uses.insert(position, Use { antenna, ..part }),
+            }
+        }
+    }
+    uses
+}

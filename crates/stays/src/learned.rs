@@ -1,0 +1,190 @@
+//! What the model has learned of one network, and what it assumes until then.
+
+use serde::{Deserialize, Serialize};
+
+use crate::lengths::{ByLength, CLASSES, middle, width};
+use crate::numbers::{float, floor, index, quantile};
+use crate::parameters::{
+    LENGTH_EDGES, NEIGHBOURS, PRIOR_HALF_HOURS, PRIOR_INERTIA, PRIOR_LENGTH_SPREAD, PRIOR_PACE,
+    PRIOR_PASSES, PRIOR_PASSES_BY_WAY, PRIOR_SAME_ANTENNA, PRIOR_SLOWNESS, PRIOR_STAY_MINUTES,
+    PRIOR_UNSEEN_SCALE,
+};
+use crate::runs::{Kind, Way};
+
+/// The edges of the classes of ranks among an antenna's neighbours, each about half as much again as the last.
+const RANK_EDGES: [usize; 9] = [1, 2, 3, 5, 8, 12, 18, 27, 41];
+pub const RANK_CLASSES: usize = RANK_EDGES.len() + 1;
+
+/// The edges of the classes of gaps, in minutes, by which inertia is measured.
+const GAP_EDGES: [f32; 2] = [30.0, 90.0];
+pub const GAP_CLASSES: usize = GAP_EDGES.len() + 1;
+
+/// The mean half-hours of use a day that stand for the classes of phones; each is √2 times the last.
+pub const USE_CLASSES: usize = 14;
+
+pub fn rank_class(rank: usize) -> usize {
+    RANK_EDGES.partition_point(|edge| *edge <= rank)
+}
+
+#[inline]
+pub fn gap_class(minutes: f32) -> usize {
+    GAP_EDGES.iter().filter(|edge| minutes >= **edge).count()
+}
+
+/// The half-hours of use a day at a position among the classes of phones, from 0 to [`USE_CLASSES`].
+pub fn half_hours_at(position: f32) -> f32 {
+    48.0 * ((position - float(USE_CLASSES)) / 2.0).exp2()
+}
+
+pub fn use_class(half_hours: f32) -> usize {
+    floor(float(USE_CLASSES) + 2.0 * (half_hours / 48.0).log2()).min(USE_CLASSES - 1)
+}
+
+/// For each measure, the share of what the weights add that is counted.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+pub struct UnseenScale {
+    /// Of stays, and of the visitors of a day.
+    pub visits: f32,
+    /// Of the visitors at an hour.
+    pub hours: f32,
+    /// Of the different visitors of several days.
+    pub visitors: f32,
+    /// Of trips.
+    pub trips: f32,
+    /// Of commuters.
+    pub commuters: f32,
+}
+
+/// What depends on the network. Every value is the prior, or follows from noisy sums alone.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Learned {
+    /// The chance that a resting phone's antenna on another night has a rank of each class among this one's neighbours.
+    pub(crate) overlap: [f32; RANK_CLASSES],
+    /// The chance that it keeps its antenna by inertia, for each class of gaps.
+    pub(crate) inertia: [f32; GAP_CLASSES],
+    /// The share of phones in each class of use.
+    pub(crate) phone_use: [f32; USE_CLASSES],
+    /// How much phones are used in each hour, as a share of the busiest.
+    pub(crate) use_by_hour: [f32; 24],
+    /// The minutes of a trip over the root of its kilometres.
+    pub(crate) slowness: f32,
+    /// How many outings begin in each hour, as a share of the busiest.
+    pub(crate) outings_by_hour: [f32; 24],
+    /// The mean root of the spacing, in kilometres, at the places that people pass.
+    pub(crate) root_of_spacing: f32,
+    /// For each kind of run, the chance of each class of length.
+    pub(crate) lengths: [ByLength; Kind::COUNT],
+    /// A letter for each mast of the month, as far as any differs from the usual one: see [`Self::stopping_at`].
+    pub(crate) stopping: String,
+    /// How far the weights are right.
+    pub unseen_scale: UnseenScale,
+    /// The unseen trips of 2 km or more for each seen one, before they are scaled; none if noise hides it.
+    pub(crate) unseen_trips: Option<f32>,
+}
+
+/// The letter of a mast at which people stop as often as usual. Each earlier letter halves the odds of a stop.
+pub const USUAL_STOPPING: u8 = b'm';
+
+impl Default for Learned {
+    /// The prior.
+    fn default() -> Self {
+        let mut overlap = [0.0; RANK_CLASSES];
+        for rank in 1..NEIGHBOURS {
+            overlap[rank_class(rank)] += float(rank + 1).powi(-2);
+        }
+        overlap = normalised(overlap).map(|share| share * (1.0 - PRIOR_SAME_ANTENNA));
+        overlap[0] = PRIOR_SAME_ANTENNA;
+        let phones = |class: usize| log_normal(half_hours_at(float(class) + 0.5), PRIOR_HALF_HOURS);
+        Self {
+            overlap,
+            inertia: PRIOR_INERTIA,
+            phone_use: normalised(std::array::from_fn(phones)),
+            slowness: PRIOR_SLOWNESS,
+            outings_by_hour: PRIOR_PACE,
+            use_by_hour: PRIOR_PACE.map(f32::sqrt),
+            root_of_spacing: 1.0,
+            lengths: prior_lengths(PRIOR_SLOWNESS),
+            stopping: String::new(),
+            unseen_scale: PRIOR_UNSEEN_SCALE,
+            unseen_trips: None,
+        }
+    }
+}
+
+impl Learned {
+    /// The same for another month, whose masts have other numbers.
+    #[must_use]
+    pub fn without_masts(self) -> Self {
+        Self { stopping: String::new(), ..self }
+    }
+
+    /// The share of the trips of 2 km or more that left no trace; none if noise hides it.
+    #[must_use]
+    pub fn share_of_trips_unseen(&self) -> Option<f32> {
+        let unseen = self.unseen_scale.trips * self.unseen_trips?;
+        Some(unseen / (1.0 + unseen))
+    }
+
+    /// The mean half-hours from 06:00 to 22:00 in which a phone is used.
+    #[must_use]
+    pub fn half_hours_by_day(&self) -> f32 {
+        let by_day =
+            self.use_by_hour[6..22].iter().sum::<f32>() / self.use_by_hour.iter().sum::<f32>();
+        let classes = self.phone_use.iter().enumerate();
+        by_day
+            * classes.map(|(class, share)| share * half_hours_at(float(class) + 0.5)).sum::<f32>()
+    }
+
+    /// The minutes that crossing the area of a place's antennas takes, over the root of their spacing in kilometres.
+    ///
+    /// Nearly all runs on the way at a place without other stays are such crossings, so it is their median length.
+    pub(crate) fn crossing(&self) -> f32 {
+        let position = quantile(&self.lengths[Kind::PASSING.position()], 0.5);
+        let class = floor(position).min(CLASSES - 1);
+        (LENGTH_EDGES[class] + (position - float(class)) * width(class)) / self.root_of_spacing
+    }
+
+    /// The chance that a place uses the antenna of each rank.
+    pub(crate) fn overlap_by_rank(&self) -> [f32; NEIGHBOURS] {
+        let mut ranks = [0.0_f32; RANK_CLASSES];
+        (0..NEIGHBOURS).for_each(|rank| ranks[rank_class(rank)] += 1.0);
+        std::array::from_fn(|rank| self.overlap[rank_class(rank)] / ranks[rank_class(rank)])
+    }
+
+    #[inline]
+    pub(crate) fn inertia_after(&self, minutes: f32) -> f32 {
+        self.inertia[gap_class(minutes)]
+    }
+
+    /// The odds of a stop at a mast, over those at the usual one.
+    #[inline]
+    pub(crate) fn stopping_at(&self, mast: u32) -> f32 {
+        let letter = self.stopping.as_bytes().get(index(mast));
+        letter.map_or(1.0, |letter| 2.0_f32.powi(i32::from(*letter) - i32::from(USUAL_STOPPING)))
+    }
+}
+
+/// The shares of some weights.
+pub fn normalised<const N: usize>(weights: [f32; N]) -> [f32; N] {
+    let sum: f32 = weights.iter().sum();
+    weights.map(|weight| weight / sum)
+}
+
+/// The density of the logarithm of a value with this median, up to a factor.
+fn log_normal(value: f32, median: f32) -> f32 {
+    (-0.5 * ((value / median).ln() / PRIOR_LENGTH_SPREAD).powi(2)).exp()
+}
+
+/// For each kind of run, a mixture of stays and of passes that take about `pass_minutes`.
+pub fn prior_lengths(pass_minutes: f32) -> [ByLength; Kind::COUNT] {
+    let around = |median: f32| -> ByLength {
+        let chance = |class| log_normal(middle(class), median) * width(class) / middle(class);
+        normalised(std::array::from_fn(chance))
+    };
+    std::array::from_fn(|kind| {
+        let (history, way) = (kind / Way::COUNT, kind % Way::COUNT);
+        let (passes, stays) = (around(pass_minutes), around(PRIOR_STAY_MINUTES[history]));
+        let odds = PRIOR_PASSES[history] * PRIOR_PASSES_BY_WAY[way];
+        normalised(std::array::from_fn(|class| odds * passes[class] + stays[class]))
+    })
+}

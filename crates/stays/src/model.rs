@@ -1,0 +1,119 @@
+//! The steps of the model in their order, and what goes in and comes out.
+
+use std::sync::Arc;
+
+use crate::calendar::{Calendar, Clock};
+use crate::home::Home;
+use crate::learned::Learned;
+use crate::network::Network;
+use crate::numbers::Dice;
+use crate::places::{Place, PlaceSampler};
+use crate::runs::{self, Pass, Run};
+use crate::stays::{self, Stay};
+use crate::trips::{self, Trip};
+use crate::workplace::Workplace;
+use crate::{lengths, times};
+
+/// Events at one antenna, each under ten minutes after the last.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Sighting {
+    /// The step of the first event, on the [`Calendar`].
+    pub first: usize,
+    /// The step of the last event.
+    pub last: usize,
+    /// The number of the antenna in the [`Network`].
+    pub antenna: u32,
+}
+
+/// All that the model knows of one person.
+#[derive(Clone, Copy)]
+pub struct Phone<'month> {
+    /// In order of time; two of them share one step at most.
+    pub sightings: &'month [Sighting],
+    /// The usual home that these sightings show.
+    pub home: Home,
+    /// The person's secret random number.
+    pub token: u32,
+}
+
+/// What was inferred of one person.
+#[derive(Default)]
+pub struct Month {
+    /// The home first.
+    pub places: Vec<Place>,
+    /// In order of time; they do not overlap.
+    pub stays: Vec<Stay>,
+    /// In order of time.
+    pub passes: Vec<Pass>,
+    /// In order of time.
+    pub trips: Vec<Trip>,
+    /// The place of work or study.
+    pub workplace: Option<Workplace>,
+    pub(crate) runs: Vec<Run>,
+}
+
+impl Month {
+    /// The position of the home among the places.
+    pub const HOME: usize = 0;
+}
+
+/// The public facts and released values that stays are inferred with.
+pub struct Context {
+    pub network: Arc<Network>,
+    pub calendar: Arc<Calendar>,
+    pub learned: Learned,
+    /// It runs as outings begin.
+    pub outings: Clock,
+    /// It runs as phones are used.
+    pub phone_use: Clock,
+    pub densities: lengths::Densities,
+    /// See [`Learned::crossing`].
+    pub crossing: f32,
+}
+
+/// Infers one person after another. Its lists are only room to work in, and are emptied for each.
+pub struct Model {
+    pub(crate) context: Context,
+    sampler: PlaceSampler,
+    month: Month,
+}
+
+impl Model {
+    /// The model of a network over some days, with what was learned of it.
+    #[must_use]
+    pub fn new(network: Arc<Network>, calendar: Arc<Calendar>, learned: &Learned) -> Self {
+        let sampler = PlaceSampler::new(&network, learned);
+        let outings = Clock::new(&calendar, &learned.outings_by_hour);
+        let phone_use = Clock::new(&calendar, &learned.use_by_hour);
+        let densities = lengths::Densities::new(&learned.lengths);
+        let crossing = learned.crossing();
+        let context = Context {
+            crossing,
+            network,
+            calendar,
+            learned: learned.clone(),
+            outings,
+            phone_use,
+            densities,
+        };
+        Self { context, sampler, month: Month::default() }
+    }
+
+    /// The month of the person who was inferred last.
+    #[must_use]
+    pub const fn month(&self) -> &Month {
+        &self.month
+    }
+
+    /// Infers the month of a person. Somebody who was never seen has no stay.
+    pub fn infer(&mut self, phone: Phone<'_>) -> &Month {
+        let (context, month, dice) = (&self.context, &mut self.month, Dice { token: phone.token });
+        let observations = self.sampler.assign(phone, context, &mut month.places);
+        runs::find(observations, &month.places, context, &mut month.runs);
+        stays::draw(month, context, dice);
+        times::settle(month, context, dice);
+        trips::find(month, context);
+        month.workplace = Workplace::of(month, context);
+        month
+    }
+}

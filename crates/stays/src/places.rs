@@ -1,0 +1,248 @@
+//! Assigns each sighting of a person to a place, with a sticky hidden Markov model whose states are places.
+//!
+//! A resting phone is served by several antennas, and one antenna serves several places, so no distance can tell them
+//! apart. The order of the sightings can. Antennas that alternate at any hour, A B A A B A, are explained best by one place
+//! that uses both. A B that fills 09:00 to 17:00 on working days, with A before and after, is a second place.
+//!
+//! 1. Each night gets an observation without an antenna, at 03:00, so that a silent phone can go home.
+//! 2. Each antenna of the person leads one possible place, which may use the antennas around it (`counts`).
+//! 3. Each day's places are drawn given the counts of all other days (`filter`): blocked Gibbs sampling.
+//! 4. Places with the same commonest antenna become one. It lies at the mean of its antennas.
+//!
+//! Source: Fox, Sudderth, Jordan and Willsky 2011, "A sticky HDP-HMM", for the kind of model.
+
+mod counts;
+mod filter;
+
+use crate::calendar::{Calendar, minute_of};
+use crate::geometry::{Centroid, Position};
+use crate::learned::Learned;
+use crate::model::{Context, Month, Phone, Sighting};
+use crate::network::Network;
+use crate::numbers::{Dice, float, index, number};
+use crate::parameters::{NEIGHBOURS, STEP_MINUTES, SWEEPS};
+use counts::Counts;
+use filter::Filter;
+
+/// A place of one person.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Place {
+    /// The antenna that serves it most.
+    pub antenna: u32,
+    /// The mean of its antennas, from which distances are measured; none outside the geography and abroad.
+    pub mean: Option<Position>,
+    /// A point that is drawn around the mean, by which the place gets its zone.
+    pub position: Option<Position>,
+}
+
+impl Place {
+    /// The metres to another place.
+    pub(crate) fn distance_m(&self, other: &Self, network: &Network) -> f32 {
+        match (self.mean, other.mean) {
+            (Some(from), Some(to)) => from.distance_m(to),
+            _ => network
+                .antenna(self.antenna)
+                .squared_distance(network.antenna(other.antenna))
+                .sqrt(),
+        }
+    }
+}
+
+/// A sighting within one band of three hours, or the middle of a night.
+#[derive(Clone, Copy)]
+pub struct Observation {
+    pub first: f32,
+    pub last: f32,
+    /// The position of its antenna among the person's; none for the middle of a night.
+    pub antenna: Option<usize>,
+    /// Its place: while sampling, the position of the antenna that leads it.
+    pub place: usize,
+    band: usize,
+    /// Its share of its band.
+    share: f32,
+    /// Whether it only continues the observation before it, beyond the end of a band.
+    is_continuation: bool,
+    /// The events that it counts as for the antennas of its place, without the repeats that inertia explains.
+    evidence: f32,
+}
+
+/// Each sighting, cut where a band of three hours ends.
+pub fn cut_at_bands<'all>(
+    sightings: &'all [Sighting],
+    calendar: &'all Calendar,
+) -> impl Iterator<Item = Sighting> + 'all {
+    sightings.iter().flat_map(move |whole| {
+        let next =
+            move |first: &usize| Some(calendar.band_end(*first)).filter(|end| *end <= whole.last);
+        std::iter::successors(Some(whole.first), next).map(move |first| Sighting {
+            first,
+            last: whole.last.min(calendar.band_end(first) - 1),
+            antenna: whole.antenna,
+        })
+    })
+}
+
+/// Room for one person after another.
+pub struct PlaceSampler {
+    /// The chance that a place uses the antenna of each rank among those around its leading one.
+    overlap: [f32; NEIGHBOURS],
+    /// The antennas of the person, the home's first.
+    antennas: Vec<u32>,
+    /// For each antenna of the network, one more than its position among those; zero for all others.
+    positions: Vec<u32>,
+    observations: Vec<Observation>,
+    /// The positions of the nights among the observations.
+    nights: Vec<usize>,
+    counts: Counts,
+    filter: Filter,
+}
+
+impl PlaceSampler {
+    pub fn new(network: &Network, learned: &Learned) -> Self {
+        Self {
+            overlap: learned.overlap_by_rank(),
+            antennas: Vec::new(),
+            positions: vec![0; network.len()],
+            observations: Vec::new(),
+            nights: Vec::new(),
+            counts: Counts::default(),
+            filter: Filter::default(),
+        }
+    }
+
+    /// Replaces `places` by those of a person, and returns the person's observations, each with its place.
+    pub fn assign(
+        &mut self,
+        phone: Phone<'_>,
+        context: &Context,
+        places: &mut Vec<Place>,
+    ) -> &[Observation] {
+        places.clear();
+        if phone.sightings.is_empty() {
+            return &[];
+        }
+        self.observe(phone, &context.calendar);
+        self.counts.start(&self.antennas, &self.positions, &self.overlap, &context.network);
+        self.counts.note_antennas(&self.observations);
+        let dice = Dice { token: phone.token };
+        for sweep in 0..SWEEPS {
+            // A day runs from one night to the next. The first begins with the first observation.
+            let mut start = 0;
+            for &night in &self.nights {
+                if sweep > 0 {
+                    self.counts.add(&self.observations[start..night], -1.0);
+                }
+                let day = filter::Day { start, night, sweep };
+                self.filter.draw(&mut self.observations, day, (&self.counts, context), dice);
+                self.counts.add(&self.observations[start..night], 1.0);
+                start = night;
+            }
+        }
+        self.merge(phone, &context.network, places);
+        &self.observations
+    }
+
+    /// The position of an antenna among the person's, to which it is added if it is new.
+    fn position(&mut self, antenna: u32) -> usize {
+        let position = &mut self.positions[index(antenna)];
+        if *position == 0 {
+            self.antennas.push(antenna);
+            *position = number(self.antennas.len());
+        }
+        index(*position - 1)
+    }
+
+    /// Replaces the antennas and the observations by those of a person.
+    fn observe(&mut self, phone: Phone<'_>, calendar: &Calendar) {
+        for antenna in self.antennas.drain(..) {
+            self.positions[index(antenna)] = 0;
+        }
+        self.position(phone.home.antenna);
+        self.observations.clear();
+        self.nights.clear();
+        let mut nights = calendar.nights().iter().copied().peekable();
+        let (mut band_start, mut band_end) = (0, 0);
+        for whole in phone.sightings {
+            let antenna = Some(self.position(whole.antenna));
+            for part in cut_at_bands(std::slice::from_ref(whole), calendar) {
+                if part.first >= band_end {
+                    self.share_band(band_start);
+                    while let Some(night) = nights.next_if(|night| *night <= part.first) {
+                        self.add_night(night, calendar);
+                    }
+                    (band_start, band_end) =
+                        (self.observations.len(), calendar.band_end(part.first));
+                }
+                let follows_its_start =
+                    self.observations.last().is_some_and(|last| last.antenna == antenna);
+                self.observations.push(Observation {
+                    first: minute_of(part.first),
+                    last: minute_of(part.last),
+                    antenna,
+                    place: Month::HOME,
+                    band: calendar.band(part.first),
+                    share: 1.0,
+                    is_continuation: part.first > whole.first && follows_its_start,
+                    evidence: 1.0,
+                });
+            }
+        }
+        self.share_band(band_start);
+        nights.for_each(|night| self.add_night(night, calendar));
+    }
+
+    /// Divides one band among the observations from `start` on.
+    fn share_band(&mut self, start: usize) {
+        let band = &mut self.observations[start..];
+        let share = 1.0 / float(band.len());
+        for observation in band {
+            observation.share = share;
+        }
+    }
+
+    fn add_night(&mut self, step: usize, calendar: &Calendar) {
+        let minute = float(step) * f32::from(STEP_MINUTES);
+        self.nights.push(self.observations.len());
+        self.observations.push(Observation {
+            first: minute,
+            last: minute,
+            antenna: None,
+            place: Month::HOME,
+            band: calendar.band(step),
+            share: 0.0,
+            is_continuation: false,
+            evidence: 0.0,
+        });
+    }
+
+    /// Joins the places that have the same commonest antenna, and gives the observations the numbers of the joined ones.
+    fn merge(&mut self, phone: Phone<'_>, network: &Network, places: &mut Vec<Place>) {
+        let commonest = self.counts.commonest_antennas();
+        let mut numbers = vec![None; self.antennas.len()];
+        let mut leaders = vec![commonest[Month::HOME]];
+        numbers[commonest[Month::HOME]] = Some(Month::HOME);
+        for observation in &mut self.observations {
+            let leader = commonest[observation.place];
+            observation.place = *numbers[leader].get_or_insert_with(|| {
+                leaders.push(leader);
+                leaders.len() - 1
+            });
+        }
+        // An antenna with a small area says more about where its people are.
+        let mut centroids = vec![(Centroid::default(), 0); leaders.len()];
+        for (place, antenna, sightings) in self.counts.uses() {
+            if let Some(place) = numbers[commonest[place]] {
+                let antenna = network.antenna(self.antennas[antenna]);
+                centroids[place].0.add(antenna.middle, sightings / antenna.area);
+                centroids[place].1 += 1;
+            }
+        }
+        let dice = Dice { token: phone.token };
+        places.extend(leaders.iter().zip(centroids).map(|(leader, (centroid, antennas))| {
+            let antenna = self.antennas[*leader];
+            let mean = network.middle(antenna).map(|middle| centroid.position().unwrap_or(middle));
+            let position = mean.map(|mean| network.scattered(mean, (antenna, antennas), dice));
+            Place { antenna, mean, position }
+        }));
+    }
+}

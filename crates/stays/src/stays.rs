@@ -1,0 +1,138 @@
+//! Draws the length of each run, which makes it a stay or a pass, and weights each stay for those that were not seen.
+//!
+//! A stay of d minutes that begins in a silence of G minutes is seen with the chance min(1, d/G). So a stay of an hour
+//! between silences of three hours stands for three, and two of them are unseen. With dense events every weight is one,
+//! and a quiet Sunday has longer silences and so greater weights than a busy Monday.
+//! Source: Horvitz and Thompson 1952, for weights that are inverse chances.
+
+use crate::calendar::step_of;
+use crate::lengths::{Censoring, Lengths};
+use crate::model::{Context, Month};
+use crate::numbers::{Decision, Dice, draw as choose, float};
+use crate::parameters::{STAY_MINUTES_MIN, WEIGHT_MAX};
+use crate::runs::{Pass, Run};
+
+/// The proposals among which a stay's times are drawn.
+const PROPOSALS: usize = 6;
+
+/// Multiples of this spread evenly from 0 to 1, whatever their number.
+const GOLDEN_RATIO: f32 = 0.618_034;
+
+/// A time of 15 minutes or more at one place.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Stay {
+    /// Its position among the month's places.
+    pub place: usize,
+    /// Its first step.
+    pub start: usize,
+    /// The step after its last; it may lie beyond the last day.
+    pub end: usize,
+    /// How many like stays fell into silences, before [`crate::UnseenScale`] is applied.
+    pub unseen: f32,
+    /// The minutes of its start and its end as they were drawn; none for a night, which lasts as long as the stays around it allow.
+    pub(crate) drawn: Option<[f32; 2]>,
+    /// The minutes of its run in which the person was still crossing the area of its antennas.
+    pub(crate) crossing: f32,
+    /// The positions of its first run and its last.
+    pub(crate) runs: [usize; 2],
+}
+
+/// Replaces the stays and passes of a month by those that are drawn from its runs. The stays have no times yet.
+pub fn draw(month: &mut Month, context: &Context, dice: Dice) {
+    month.stays.clear();
+    month.passes.clear();
+    for (position, run) in month.runs.iter().enumerate() {
+        let (start, end) = (step_of(run.first), step_of(run.last) + 1);
+        let antenna = month.places[run.place].antenna;
+        let spacing_km = context.network.antenna(antenna).spacing_m / 1e3;
+        let night = Stay {
+            crossing: context.crossing * spacing_km.sqrt(),
+            place: run.place,
+            start,
+            end,
+            unseen: 0.0,
+            drawn: None,
+            runs: [position; 2],
+        };
+        if run.is_night {
+            month.stays.push(night);
+        } else if let Some(stay) = drawn_stay(run, antenna, night, (context, dice)) {
+            month.stays.push(stay);
+        } else {
+            month.passes.push(Pass { place: run.place, start, end });
+        }
+    }
+}
+
+/// Completes a `stay` with a length that is drawn for its run; none if that makes it a pass.
+fn drawn_stay(
+    run: &Run,
+    antenna: u32,
+    stay: Stay,
+    (context, dice): (&Context, Dice),
+) -> Option<Stay> {
+    let antenna = context.network.antenna(antenna);
+    let mast = antenna.mast.filter(|_| !run.kind.is_familiar());
+    let stopping = mast.map_or(1.0, |mast| context.learned.stopping_at(mast));
+    let censoring = Censoring { span: run.span(), slack: [run.slack_before, run.slack_after] };
+    let posterior = context.densities.posterior(run.kind, &censoring, stopping);
+
+    let about = stay.start << 8 | run.place & 0xFF;
+    let [for_length, ..] = dice.uniforms(Decision::Length, about);
+    let lengths = Lengths::new(&posterior, &censoring);
+    let of_passes = lengths.share_below(STAY_MINUTES_MIN + stay.crossing);
+    if for_length < of_passes {
+        return None;
+    }
+
+    let uniforms = dice.uniforms(Decision::Start, about);
+    Some(with_times(stay, run, (&lengths, of_passes), (context, uniforms)))
+}
+
+/// Completes a `stay` with its weight and its times, by importance sampling.
+///
+/// Proposals are spread evenly over the lengths above the share `of_passes`, and over their possible starts. Each counts
+/// by the pace of outings at both of its ends, since few stays begin or end at night. The stay gets their mean weight, and
+/// the times of one that is drawn in proportion to its weight too. So weighted sums by hour and by length have no bias,
+/// although a short stay stands for more than a long one.
+fn with_times(
+    stay: Stay,
+    run: &Run,
+    (lengths, of_passes): (&Lengths, f32),
+    (context, [for_lengths, for_starts, for_choice]): (&Context, [f32; 3]),
+) -> Stay {
+    let silences = [[run.seen_before, run.first], [run.last, run.seen_after]]
+        .map(|silence| context.phone_use.elapsed(silence));
+    let (mut times, mut chances) = ([[0.0; 2]; PROPOSALS], [0.0; PROPOSALS]);
+    let (mut paces, mut unseen) = (0.0, 0.0);
+    for proposal in 0..PROPOSALS {
+        let quantile = (float(proposal) + for_lengths) / float(PROPOSALS);
+        let minutes = lengths.quantile(of_passes + quantile * (1.0 - of_passes));
+        let [start, end] =
+            placed(run, minutes, (for_starts + GOLDEN_RATIO * float(proposal)).fract());
+        let pace = context.outings.pace(start) * context.outings.pace(end);
+        let added = weight(silences, context.phone_use.elapsed([start, end])) - 1.0;
+        times[proposal] = [start, end];
+        chances[proposal] = pace * (1.0 + context.learned.unseen_scale.visits * added);
+        paces += pace;
+        unseen += pace * added;
+    }
+    Stay { unseen: unseen / paces, drawn: Some(times[choose(&chances, for_choice)]), ..stay }
+}
+
+/// The start and the end of a stay of so many minutes around a run; `earliness` is from 0 to 1.
+fn placed(run: &Run, minutes: f32, earliness: f32) -> [f32; 2] {
+    let added = (minutes - run.span()).max(0.0);
+    let most = added.min(run.slack_before);
+    let least = (added - run.slack_after).max(0.0).min(most);
+    let start = run.first - least - earliness * (most - least);
+    [start, (start + minutes).max(run.last)]
+}
+
+/// The inverse chance that a stay was seen: the mean of two estimates, by the silence before it and by that after it.
+///
+/// The silences and its `length` are read on a clock that runs as phones are used, and on which events come evenly.
+fn weight(silences: [f32; 2], length: f32) -> f32 {
+    let [by_start, by_end] = silences.map(|silence| (silence / length).clamp(1.0, WEIGHT_MAX));
+    by_start.midpoint(by_end)
+}
