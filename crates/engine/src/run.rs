@@ -2,7 +2,7 @@
 //!
 //! A release that exists already for the same plan is returned as it is, at no cost. Nothing is
 //! charged before space for its result is reserved and the count is done; nothing is drawn before the
-//! charge is durable. Only a plan with coarse totals or a calibration is counted a second time, after its charge.
+//! charge is durable. Only a plan with coarse totals or a calibration is counted again, after its charge.
 
 mod allocation;
 mod allocation_basis;

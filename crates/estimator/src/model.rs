@@ -265,6 +265,9 @@ impl Model {
     /// What a count is multiplied by, for the people whom no event shows, or shows beyond the border of a small zone.
     #[must_use]
     pub fn factor(&self, traits: &Traits) -> f64 {
+        if traits.has_learned_weights {
+            return 1.0;
+        }
         let Adjustment { zone, zone_people, .. } = self.adjustment;
         let at_border = zone + if traits.is_of_different_visitors { zone_people } else { 0.0 };
         self.factor_of_silences(traits) * (at_border * traits.border_share).exp()
@@ -395,7 +398,8 @@ impl Model {
     ) -> Quantity {
         let measured_density =
             origin.release.inference.as_ref().and_then(publication::Inference::density);
-        let Some((basis, density)) = origin.compared_with.zip(measured_density) else {
+        let basis = origin.compared_with.filter(|_| !traits.has_learned_weights);
+        let Some((basis, density)) = basis.zip(measured_density) else {
             return self.fitted(&traits, measured, noise);
         };
         let odds = basis.unseen / (1.0 - basis.unseen) * basis.spells / density.spells;

@@ -17,6 +17,8 @@ mod inputs;
 mod joint;
 mod kept;
 mod layout;
+pub(crate) mod learning;
+mod legacy;
 mod list_cells;
 mod marginal;
 mod month;
@@ -29,12 +31,11 @@ mod recall;
 mod row_map;
 mod scan;
 mod settings;
-mod silence;
 mod site_uses;
 mod sorted_rows;
+mod stage;
 mod tally;
 mod terms;
-pub(crate) mod thinning;
 pub(crate) mod weighting;
 mod withheld;
 
@@ -57,11 +58,12 @@ pub(crate) use counters::{Counters, Counts, QualityCounts};
 pub use homes::homes_for_next_month;
 #[doc(hidden)]
 pub use inputs::reads_night_homes;
+pub use legacy::{Constants, Counting};
 pub use ranges::{count_all_on, count_on, count_range};
 use recall::Use;
-pub use settings::Counting;
 use settings::Settings;
-pub use weighting::Constants;
+#[doc(hidden)]
+pub use stage::Stage;
 #[doc(hidden)]
 pub use withheld::withheld_districts;
 #[cfg(test)]
@@ -180,20 +182,20 @@ pub fn bound_and_count(
     key: BoundingKey,
     (threads, limit): (usize, Option<Duration>),
 ) -> Result<Sealed> {
-    count_here((plan, Counting::Cells(Constants::PRIOR)), snapshot, key, (threads, limit))
+    count_here((plan, Stage::default()), snapshot, key, (threads, limit))
 }
 
-/// The same with calibrated weights, or for the calibration itself.
+/// The same with what the model of stays has learned, or for a round of its learning.
 ///
 /// # Errors
 /// As [`bound_and_count`].
 pub fn count_here(
-    (plan, counting): (&PrivatePlan, Counting),
+    (plan, stage): (&PrivatePlan, impl Into<Stage>),
     snapshot: &Snapshot,
     key: BoundingKey,
     (threads, limit): (usize, Option<Duration>),
 ) -> Result<Sealed> {
-    only(count_all(&[(plan, counting, key)], snapshot, &Effort::of(threads, limit))?)
+    only(count_all(&[(plan, stage.into(), key)], snapshot, &Effort::of(threads, limit))?)
 }
 
 /// Counts several plans in one pass; returns the aggregates of as many of the first ones as the memory holds.
@@ -203,17 +205,16 @@ pub fn count_here(
 /// # Errors
 /// As [`bound_and_count`].
 pub fn count_all(
-    plans: &[(&PrivatePlan, Counting, BoundingKey)],
+    plans: &[(&PrivatePlan, impl Into<Stage> + Clone, BoundingKey)],
     snapshot: &Snapshot,
     effort: &Effort<'_>,
 ) -> Result<Vec<Sealed>> {
-    let settings = Settings::of(plans.iter().map(|it| (it.0, it.1)), snapshot)?;
+    let settings = Settings::of(plans.iter().map(|it| (it.0, it.1.clone().into())), snapshot)?;
     let keys: Vec<_> = plans.iter().map(|it| it.2).collect();
     pass((&settings, &keys), snapshot, (effort, Instant::now()), None)
 }
 
 /// Counts as [`count_here`] does. Stays, trips and night homes are taken from the `shelf`, or else derived and put there.
-/// A calibration is taken from it if [`prepare`] has put it there.
 ///
 /// `check` is given the files of rows before they are read.
 ///
@@ -221,11 +222,11 @@ pub fn count_all(
 /// As [`bound_and_count`]; any error of `check`.
 pub fn count_with(
     shelf: &Shelf,
-    (plan, counting, key): (&PrivatePlan, Counting, BoundingKey),
+    (plan, stage, key): (&PrivatePlan, impl Into<Stage>, BoundingKey),
     (snapshot, effort): (&Snapshot, &Effort<'_>),
     check: &dyn Fn(&[&Path]) -> Result<()>,
 ) -> Result<Sealed> {
-    only(count_all_with(shelf, &[(plan, counting, key)], (snapshot, effort), check)?)
+    only(count_all_with(shelf, &[(plan, stage.into(), key)], (snapshot, effort), check)?)
 }
 
 /// Counts as [`count_all`] does, and uses the `shelf` as [`count_with`] does.
@@ -235,13 +236,13 @@ pub fn count_with(
 #[doc(hidden)]
 pub fn count_all_with(
     shelf: &Shelf,
-    plans: &[(&PrivatePlan, Counting, BoundingKey)],
+    plans: &[(&PrivatePlan, impl Into<Stage> + Clone, BoundingKey)],
     (snapshot, effort): (&Snapshot, &Effort<'_>),
     check: &dyn Fn(&[&Path]) -> Result<()>,
 ) -> Result<Vec<Sealed>> {
     let begun = Instant::now();
     let keys: Vec<_> = plans.iter().map(|(.., key)| *key).collect();
-    let counts = || plans.iter().map(|&(plan, counting, _)| (plan, counting));
+    let counts = || plans.iter().map(|(plan, stage, _)| (*plan, stage.clone().into()));
     let count = |settings: &Settings, shelf: Option<Use<'_>>| {
         check(&settings.sources.paths.iter().map(PathBuf::as_path).collect::<Vec<_>>())?;
         pass((settings, &keys), snapshot, (effort, begun), shelf)
@@ -262,9 +263,7 @@ pub fn count_all_with(
             return Ok(sealed);
         }
     }
-    let is_calibration = counts().any(|(_, counting)| counting == Counting::Thinning);
-    let has_room = !is_calibration
-        && recalling.is_some_and(|kept| make_room(shelf, snapshot, kept.derived.len()));
+    let has_room = recalling.is_some_and(|kept| make_room(shelf, snapshot, kept.derived.len()));
     count(&Settings::of(counts(), snapshot)?, has_room.then_some(Use::Write(shelf)))
 }
 
@@ -275,11 +274,11 @@ pub fn count_all_with(
 #[doc(hidden)]
 pub fn prepare(
     shelf: &Shelf,
-    snapshot: &Snapshot,
+    (snapshot, stage): (&Snapshot, &Stage),
     threads: usize,
     check: &dyn Fn(&[&Path]) -> Result<()>,
 ) -> Result<()> {
-    let settings = Settings::deriving(snapshot)?;
+    let settings = Settings::deriving(snapshot, stage)?;
     let is_there = |range: &Range<u32>| recall::is_complete(shelf, &settings, range);
     if ranges(snapshot.persons, threads).iter().all(is_there)
         || !make_room(shelf, snapshot, settings.derived.len())

@@ -50,6 +50,8 @@ use error::{Error, Result};
 use planning::plan::{Draws, Mechanism, Opened, PrivatePlan};
 use sums::Gates;
 
+#[doc(hidden)]
+pub use calibration::release_after_learning;
 pub use calibration::release_calibrated;
 pub use coarse_totals::release_after_totals;
 pub use quality::{Bounding, Quality};

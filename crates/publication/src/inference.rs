@@ -4,7 +4,11 @@ use std::num::NonZeroU32;
 
 use serde::{Deserialize, Serialize};
 
+use crate::manifest::Manifest;
 use crate::view::View;
+
+/// The key in `codes_hash` with what the model of stays had learned of the network, as JSON.
+pub(crate) const LEARNED: &str = "learned_of_network";
 
 /// How stays and trips were inferred.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -20,7 +24,7 @@ pub struct Inference {
     pub paid_for_calibration: bool,
 }
 
-/// What thinning the operator's own events showed.
+/// What the operator's own events showed about the weights.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Calibration {
@@ -32,9 +36,9 @@ pub struct Calibration {
     pub rho: String,
     /// Whether no condition on people applied.
     pub of_everybody: bool,
-    /// The constants of trips: by daypart under 10 km, and then by daypart from there on.
+    /// The scale of the weights of trips. Up to version 4 of the method, their constants by daypart: under 10 km, and then from there on.
     pub trips: Vec<f64>,
-    /// The constants of stays, by length.
+    /// The scale of the weights of stays. Up to version 4, their constants by length.
     pub stays: Vec<f64>,
     /// How well phones were seen; none if noise hides it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -55,7 +59,8 @@ impl Inference {
     /// The version of this program's method. Version 1 counted only what was seen without a gap of over two hours.
     /// Version 2 took the far masts of a resting phone for trips, and midnight for an arrival.
     /// Version 3 took absence for silence, and weighted a trip whether or not a silence could hide its like.
-    pub const METHOD: NonZeroU32 = NonZeroU32::MIN.saturating_add(3);
+    /// Version 4 joined neighbouring masts by geometric rules, and weighted with constants from one survey.
+    pub const METHOD: NonZeroU32 = NonZeroU32::MIN.saturating_add(4);
 
     /// That of a new release of a view, with the calibration that it measured; none if the view has no stays.
     #[must_use]
@@ -88,5 +93,20 @@ impl Inference {
                 )
             },
         )
+    }
+}
+
+impl Manifest {
+    /// What the model of stays had learned when it was counted, as JSON; none for the prior.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn learned_of_network(&self) -> Option<&str> {
+        self.codes_hash.get(LEARNED).map(String::as_str)
+    }
+
+    /// Notes [`Self::learned_of_network`].
+    #[doc(hidden)]
+    pub fn record_learned_of_network(&mut self, json: String) {
+        self.codes_hash.insert(LEARNED.to_owned(), json);
     }
 }

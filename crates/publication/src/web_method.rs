@@ -187,8 +187,16 @@ impl Manifest {
     pub fn code_lists(&self) -> BTreeMap<String, String> {
         let mut lists = self.codes_hash.clone();
         lists.retain(|key, _| {
-            ![VERSION, DIGEST, RULE, LACKS, MARKINGS, crate::customers::NIGHTS]
-                .contains(&key.as_str())
+            ![
+                VERSION,
+                DIGEST,
+                RULE,
+                LACKS,
+                MARKINGS,
+                crate::customers::NIGHTS,
+                crate::inference::LEARNED,
+            ]
+            .contains(&key.as_str())
                 && !key.starts_with(crate::locale::PREFIX)
                 && !key.starts_with(crate::first_days::PREFIX)
                 && !key.starts_with(crate::zone_masts::PREFIX)

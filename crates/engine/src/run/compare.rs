@@ -9,7 +9,7 @@ use publication::Period;
 use serde::Serialize;
 
 use error::{Code, Error, Result};
-use measurement::count::{Constants, Counting, Effort, bound_and_count, count_all_on};
+use measurement::count::{Effort, Stage, bound_and_count, count_all_on};
 use planning::policy::Policy;
 use vault::Vault;
 use vault::instance::Instance;
@@ -58,8 +58,7 @@ pub fn compare_all(
     let (snapshot, secret) = (vault.snapshot(period)?, BoundingSecret::of(instance, period)?);
     let plans = products.iter().map(|it| policy.plan(it, &snapshot, None));
     let plans = plans.collect::<Result<Vec<_>>>()?;
-    let cells = Counting::Cells(Constants::PRIOR);
-    let jobs = plans.iter().map(|it| Ok((it, cells, secret.for_plan(&it.hash()?))));
+    let jobs = plans.iter().map(|it| Ok((it, Stage::default(), secret.for_plan(&it.hash()?))));
     let (jobs, mut found) = (jobs.collect::<Result<Vec<_>>>()?, Vec::new());
     let effort = Effort { memory: super::counting::memory(instance), ..Effort::of(1, None) };
     while found.len() < jobs.len() {

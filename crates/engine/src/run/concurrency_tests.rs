@@ -47,7 +47,7 @@ fn release(root: &Path, plan: PrivatePlan, reserve: Budget, seed: u64) -> Result
         locale: std::collections::BTreeMap::new(),
         days_of_night_homes: None,
         zone_masts: publication::zone_masts::ZoneMasts::new(),
-        calibrated: super::calibration::Calibrated::Before(None),
+        calibrated: super::calibration::Calibrated::default(),
         synthetic: false,
         records: String::new(),
         clock: &Noon,

@@ -2,7 +2,7 @@
 //!
 //! Whenever a count is needed, those of later products that can be foreseen are made with it, and wait in memory. A count
 //! that depends on a calibration, on coarse totals or on the figures that choose its pools is foreseen only once these are drawn.
-//! Guarantee: a count that waited is used once, and only for the same plan, key, constants and state of the vault. So each
+//! Guarantee: a count that waited is used once, and only for the same plan, key, stage and state of the vault. So each
 //! product is admitted, charged and drawn as if it were alone. What is foreseen follows from policy, ledger and declared days.
 
 use std::cell::{Cell, RefCell};
@@ -14,8 +14,7 @@ use std::time::{Duration, Instant};
 use error::{Error, Result};
 use ledger::History;
 use measurement::count::{
-    Constants, Counting, Effort, Sealed, count_all, count_all_on, count_all_with,
-    reads_night_homes, tables_of,
+    Effort, Sealed, Stage, count_all, count_all_on, count_all_with, reads_night_homes, tables_of,
 };
 use planning::plan::PrivatePlan;
 use planning::policy::{Approval, Facts, Policy};
@@ -59,22 +58,17 @@ struct Name {
     plan: [u8; 32],
     /// The bounding key, which follows from the plan that is paid.
     key: [u8; 16],
-    counting: Counting,
+    stage: Stage,
 }
 
 impl Name {
-    fn of(plan: &PrivatePlan, key: [u8; 16], counting: Counting) -> Result<Self> {
-        let counting = match counting {
-            Counting::Cells(_) if !Counting::needs_constants(plan) => UNWEIGHTED,
-            own => own,
-        };
+    fn of(plan: &PrivatePlan, key: [u8; 16], stage: &Stage) -> Result<Self> {
+        let matters = stage.is_of_learning() || Stage::matters_to(plan);
+        let stage = if matters { stage.clone() } else { Stage::default() };
         let product = (plan.subject.name().to_owned(), plan.period);
-        Ok(Self { product, plan: plan.hash()?, key, counting })
+        Ok(Self { product, plan: plan.hash()?, key, stage })
     }
 }
-
-/// The count of a plan that no constant changes.
-const UNWEIGHTED: Counting = Counting::Cells(Constants::PRIOR);
 
 impl Default for Batch<'_> {
     fn default() -> Self {
@@ -125,19 +119,19 @@ pub(super) struct Counter<'own> {
 /// A plan to count.
 type Job = (PrivatePlan, Name);
 
-/// Which constants the plans that come next will be counted with.
+/// Which values of the model the plans that come next will be counted with.
 #[derive(Clone, Copy)]
-enum Outlook {
+enum Outlook<'stage> {
     Published,
     /// Those that this release has just drawn.
-    Drawn(Counting),
+    Drawn(&'stage Stage),
     Unknown,
 }
 
 impl Counter<'_> {
     /// The exact aggregates of a plan; `None` for a question whose count stopped twice.
-    pub fn count(&self, plan: &PrivatePlan, counting: Counting) -> Result<Option<Sealed>> {
-        let counted = self.count_or_take(plan, counting);
+    pub fn count(&self, plan: &PrivatePlan, stage: &Stage) -> Result<Option<Sealed>> {
+        let counted = self.count_or_take(plan, stage);
         self.due.set(Budget::ZERO);
         counted
     }
@@ -153,8 +147,8 @@ impl Counter<'_> {
         Ok(sealed)
     }
 
-    fn count_or_take(&self, plan: &PrivatePlan, counting: Counting) -> Result<Option<Sealed>> {
-        let (run, own) = (self.run, [(plan.clone(), Name::of(plan, self.key, counting)?)]);
+    fn count_or_take(&self, plan: &PrivatePlan, stage: &Stage) -> Result<Option<Sealed>> {
+        let (run, own) = (self.run, [(plan.clone(), Name::of(plan, self.key, stage)?)]);
         // The residents have more to count, and that too must end on a tick.
         if let Some(sealed) =
             self.waiting(&own[0].1).filter(|_| !plan.properties().is_base_of_weights)
@@ -168,7 +162,7 @@ impl Counter<'_> {
             incident::patient(run, plan, || alone(Some(run.policy.questions.time_limit())))
         } else {
             // What is wrong with a later product is told when its turn comes.
-            let shared = self.with_later(workers.as_ref(), (&own[0], counting));
+            let shared = self.with_later(workers.as_ref(), (&own[0], stage));
             shared
                 .map_or_else(|| alone(None), Ok)
                 .and_then(|sealed| self.with_consent(plan, sealed))
@@ -193,13 +187,10 @@ impl Counter<'_> {
     fn with_later(
         &self,
         workers: Option<&Workers<'_>>,
-        (own, counting): (&Job, Counting),
+        (own, stage): (&Job, &Stage),
     ) -> Option<Sealed> {
         let mut jobs = vec![own.clone()];
-        if counting == Counting::Thinning && !Counting::needs_constants(&own.0) {
-            jobs.push((own.0.clone(), Name { counting: UNWEIGHTED, ..own.1.clone() }));
-        }
-        jobs.extend(self.foreseen(&own.0, counting).unwrap_or_default());
+        jobs.extend(self.foreseen(&own.0, stage).unwrap_or_default());
         let counted = (jobs.len() > 1).then(|| self.pass(workers, &jobs, None))?;
         let mut state = self.batch.state.borrow_mut();
         let mut counted = counted.inspect_err(|_| state.later.clear()).ok()?.into_iter();
@@ -210,7 +201,7 @@ impl Counter<'_> {
     }
 
     /// The counts that later products will ask for, as far as they are known and read the same tables as `own`.
-    fn foreseen(&self, own: &PrivatePlan, counting: Counting) -> Result<Vec<Job>> {
+    fn foreseen(&self, own: &PrivatePlan, stage: &Stage) -> Result<Vec<Job>> {
         let (run, state, period) = (self.run, &mut *self.batch.state.borrow_mut(), own.period);
         let shares = |it: &&(String, Period)| {
             let view = run.policy.product(&it.0).map(|it| it.product.view);
@@ -223,10 +214,10 @@ impl Counter<'_> {
         let (history, secret) = (run.history()?, BoundingSecret::of(run.instance, period)?);
         // A release that is held calibrates no other.
         let drawn = self.calibrates.filter(|_| run.policy.approval == Approval::None);
-        let mut outlook = match (drawn, counting) {
-            (None, _) => Outlook::Published,
-            (_, Counting::Thinning) => Outlook::Unknown,
-            (_, own) => Outlook::Drawn(own),
+        let mut outlook = match drawn {
+            None => Outlook::Published,
+            Some(_) if stage.is_of_learning() => Outlook::Unknown,
+            Some(_) => Outlook::Drawn(stage),
         };
         let mut jobs = Vec::new();
         for paid in self.plans(&history, own, &state.later)? {
@@ -241,7 +232,7 @@ impl Counter<'_> {
             let is_served = drawn
                 .zip(paid.calibration_rho())
                 .is_some_and(|it| super::calibration::pays(it.0, it.1));
-            if first == Counting::Thinning && !is_served && run.policy.approval == Approval::None {
+            if first.is_of_learning() && !is_served && run.policy.approval == Approval::None {
                 outlook = Outlook::Unknown;
             }
             let is_pending = |product: &str| {
@@ -250,17 +241,16 @@ impl Counter<'_> {
             };
             let will_change = pool_basis::awaited_by(run.policy, &paid).is_some_and(is_pending);
             let plan = paid.coarse_totals().unwrap_or(paid);
-            let cells = match (outlook, first) {
+            let cells = match outlook {
                 _ if will_change => None,
-                _ if !Counting::needs_constants(&plan) => Some(UNWEIGHTED),
-                (Outlook::Drawn(own), _) | (Outlook::Published, own @ Counting::Cells(_)) => {
-                    Some(own)
-                }
-                _ => None,
+                _ if !Stage::matters_to(&plan) => Some(&first),
+                Outlook::Drawn(drawn) => Some(drawn),
+                Outlook::Published => Some(&first).filter(|first| !first.is_of_learning()),
+                Outlook::Unknown => None,
             };
-            let thinning = Some(first).filter(|it| *it == Counting::Thinning && !is_served);
-            for counting in thinning.into_iter().chain(cells) {
-                let name = Name::of(&plan, key, counting)?;
+            let learning = Some(&first).filter(|first| first.is_of_learning() && !is_served);
+            for stage in learning.into_iter().chain(cells) {
+                let name = Name::of(&plan, key, stage)?;
                 if state.waiting.iter().all(|it| it.0 != name) {
                     jobs.push((plan.clone(), name));
                 }
@@ -299,8 +289,8 @@ impl Counter<'_> {
         Ok(plans)
     }
 
-    fn first(&self, history: &History, plan: &PrivatePlan) -> Result<Counting> {
-        Ok(self.run.calibrated(history, (plan, self.snapshot))?.first())
+    fn first(&self, history: &History, plan: &PrivatePlan) -> Result<Stage> {
+        Ok(self.run.calibrated(history, (plan, self.snapshot))?.stage())
     }
 
     /// The plan by which a product would be measured now, unless it stands, waits or is refused.
@@ -329,7 +319,7 @@ impl Counter<'_> {
         let (threads, progress) = (instance.config.threads, self.batch.progress);
         let effort = Effort { threads, limit, memory: memory(instance), progress };
         self.batch.state.borrow_mut().passes += 1;
-        let plans = jobs.iter().map(|(plan, name)| (plan, name.counting, name.key));
+        let plans = jobs.iter().map(|(plan, name)| (plan, name.stage.clone(), name.key));
         // Workers authenticate what they read, and it was verified when it was written for them.
         if let Some(workers) = workers {
             let data = (instance, self.vault, snapshot);

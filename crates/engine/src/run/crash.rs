@@ -165,7 +165,7 @@ impl<'codes> World<'codes> {
             locale: std::collections::BTreeMap::new(),
             days_of_night_homes: None,
             zone_masts: publication::zone_masts::ZoneMasts::new(),
-            calibrated: super::calibration::Calibrated::Before(None),
+            calibrated: super::calibration::Calibrated::default(),
             synthetic: false,
             records: String::new(),
             clock: &Noon,

@@ -36,9 +36,9 @@ use super::{Outcome, look_back, series};
 use crate::publish;
 use crate::publish::{Files, Weigher, corrections, recover};
 use error::{Error, Result, io_error};
-use measurement::count::{Counting, STOPPED, Sealed};
+use measurement::count::{STOPPED, Sealed, Stage};
 use measurement::release::{
-    Released, release, release_after_totals, release_calibrated, unanswered,
+    Released, release, release_after_learning, release_after_totals, unanswered,
 };
 use measurement::tabulate::published_sheet;
 use planning::plan::{DRAWS, PrivatePlan};
@@ -68,7 +68,7 @@ pub(super) struct Executor<'executor> {
     pub places: PlaceErrors,
     /// Where and when masts were out of service.
     pub outages: Option<super::outages::Lost<'executor>>,
-    /// Where the weights of stays and trips come from.
+    /// Where the values of the model of stays come from.
     pub calibrated: Calibrated,
     /// Whether hidden cells get a line in the files.
     pub lists_hidden: bool,
@@ -146,7 +146,7 @@ impl Executor<'_> {
         &mut self,
         (plan, growth): (PrivatePlan, Option<&Growth>),
         mut request: ChargeRequest,
-        mut count: impl FnMut(&PrivatePlan, Counting) -> Result<Option<Sealed>>,
+        mut count: impl FnMut(&PrivatePlan, Stage) -> Result<Option<Sealed>>,
         page: Option<Page<'_>>,
     ) -> Result<Outcome> {
         let disk = Arc::clone(&self.disk);
@@ -185,7 +185,7 @@ impl Executor<'_> {
         // To the minute, and before a row is read: how long a count takes depends on the rows.
         let now = minute(self.clock).to_string();
         let sealed =
-            count(plan.coarse_totals().as_ref().unwrap_or(&plan), self.calibrated.first())?;
+            count(plan.coarse_totals().as_ref().unwrap_or(&plan), self.calibrated.stage())?;
         if let Some(rules) = rules {
             self.ledger.adopt(rules, &now).map_err(|cause| ledger_error(&cause))?;
         }
@@ -357,22 +357,30 @@ impl Executor<'_> {
         (sheet, grid)
     }
 
-    /// Draws what was counted; where that is the first of two steps, `count` has the second.
+    /// Draws what was counted; where that is the first of several steps, `count` has the others.
     pub(super) fn draw(
         &mut self,
         (plan, sealed): (PrivatePlan, Option<Sealed>),
         receipt: ledger::Receipt,
-        mut count: impl FnMut(&PrivatePlan, Counting) -> Result<Option<Sealed>>,
+        mut count: impl FnMut(&PrivatePlan, Stage) -> Result<Option<Sealed>>,
     ) -> Result<Released> {
         match (sealed, &self.calibrated) {
             (None, _) => unanswered(plan, receipt),
             (Some(sealed), Calibrated::Now(days)) => {
-                let count = |constants| count(&plan, Counting::Cells(constants));
-                release_calibrated(plan.clone(), (sealed, *days), receipt, count, self.entropy)
+                let count = |stage| count(&plan, stage);
+                let (released, stage) = release_after_learning(
+                    plan.clone(),
+                    (sealed, *days),
+                    receipt,
+                    count,
+                    self.entropy,
+                )?;
+                self.calibrated = Calibrated::Measured(stage);
+                Ok(released)
             }
             (Some(sealed), known) if plan.coarse_totals().is_some() => {
                 let stopped = || Error::fault(STOPPED, "the count stopped");
-                let count = |plan: &PrivatePlan| count(plan, known.first())?.ok_or_else(stopped);
+                let count = |plan: &PrivatePlan| count(plan, known.stage())?.ok_or_else(stopped);
                 release_after_totals(&plan, sealed, receipt, count, self.entropy)
             }
             (Some(sealed), _) => release(plan, sealed, receipt, self.entropy),

@@ -45,16 +45,17 @@ impl Run<'_> {
             return Ok(());
         }
         // Questions write the same tables under this lock.
-        let _ledger = vault::books::hold_ledger(self.instance, self.waiting)?;
+        let ledger = vault::books::hold_ledger(self.instance, self.waiting)?;
         let (_reading, vault) = self.vault()?;
         let Some(period) = newest(&vault)? else { return Ok(()) };
         let Some(shelf) = vault::shelf::Shelf::of(&vault, period, self.code_hash)? else {
             return Ok(());
         };
         let check = |tables: &[&std::path::Path]| vault.check_whole(period, tables);
+        let stage = self.published_calibration(ledger.history(), period)?.stage();
         measurement::count::prepare(
             &shelf,
-            &vault.snapshot(period)?,
+            (&vault.snapshot(period)?, &stage),
             self.instance.config.threads,
             &check,
         )

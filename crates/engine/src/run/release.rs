@@ -6,7 +6,7 @@ use std::time::Instant;
 use error::{Code, Error, Result};
 use ledger::disk::Machine;
 use ledger::{ChargeRequest, History, Ledger, PlanHash};
-use measurement::count::{Counting, Sealed};
+use measurement::count::{Sealed, Stage};
 use planning::plan::PrivatePlan;
 use privacy::SystemEntropy;
 use publication::Period;
@@ -23,7 +23,7 @@ use planning::partner::Partner;
 use planning::party::Who;
 
 /// Gives the exact aggregates of a plan; none if the count stopped.
-type Count<'counter> = &'counter dyn Fn(&PrivatePlan, Counting) -> Result<Option<Sealed>>;
+type Count<'counter> = &'counter dyn Fn(&PrivatePlan, Stage) -> Result<Option<Sealed>>;
 
 impl Run<'_> {
     /// Passes a plan to the release executor.
@@ -117,10 +117,10 @@ impl Run<'_> {
             },
         };
         let calibrates =
-            plan.calibration_rho().filter(|_| executor.calibrated.first() == Counting::Thinning);
+            plan.calibration_rho().filter(|_| executor.calibrated.stage().is_of_learning());
         let (batch, due) = (asked.batch, request.cost.into());
         let counter = Counter { run: self, batch, vault, snapshot, key, due, calibrates };
-        work(&mut executor, request, &|plan, counting| counter.count(plan, counting))
+        work(&mut executor, request, &|plan, stage| counter.count(plan, &stage))
     }
 
     pub(crate) fn request(

@@ -68,7 +68,7 @@ fn release(
         locale: std::collections::BTreeMap::new(),
         days_of_night_homes: None,
         zone_masts: publication::zone_masts::ZoneMasts::new(),
-        calibrated: super::calibration::Calibrated::Before(None),
+        calibrated: super::calibration::Calibrated::default(),
         synthetic: true,
         records: String::new(),
         clock: &Noon,

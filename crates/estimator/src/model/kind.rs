@@ -16,6 +16,9 @@ use super::{Origin, PARTS, is_place};
 use crate::published::Cell;
 use crate::quantity::Source;
 
+/// From this version of the method on, weights are learned on the network.
+const FIRST_LEARNED_METHOD: u32 = 5;
+
 /// Figures that the method misses in the same way.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -64,6 +67,8 @@ pub struct Traits {
     pub(super) border_share: f64,
     /// That of the people present at an instant (`daytime`); zero for all other figures.
     pub(super) share_of_gain: f64,
+    /// Whether it is a sum whose weights were learned on the network. No fitted constant moves it.
+    pub(super) has_learned_weights: bool,
     pub(super) is_banded: bool,
     /// Whether it counts people with a stay of under two hours, most of which no event shows.
     pub(super) is_of_brief_stays: bool,
@@ -219,6 +224,7 @@ impl Traits {
                 origin.source(method.of("group"), cell, |key| key != Dimension::Day),
             ],
             border_share: zone_masts.map_or(0.0, |masts| masts.max(ZONE_MASTS_MIN).sqrt().recip()),
+            has_learned_weights: kind.is_weighted() && release.method.get() >= FIRST_LEARNED_METHOD,
             is_banded: is_of_arrivals
                 || is_of_movement
                     && origin.keys.iter().any(|key| {

@@ -15,7 +15,7 @@ use super::scan::VaultFile;
 use super::sorted_rows::{RowCursor, RowKind, people_of};
 use super::withheld::{WithheldPlaces, WithheldTables};
 use vault::Snapshot;
-use vault::stay::StayRow;
+use vault::sighting::Sighting;
 
 /// 8,192 days of people in a block, so that its rows stay in the cache; and as many rows in a batch.
 pub const BATCH: usize = 8_192;
@@ -124,18 +124,18 @@ pub struct Block {
     pub people: Vec<Person>,
     /// One for each list of the sources.
     pub lists: Vec<Rows>,
-    /// The segments of each day, by person.
-    days: Vec<Vec<StayRow>>,
+    /// The sightings of each day, by person.
+    days: Vec<Vec<Sighting>>,
 }
 
 impl Block {
-    /// Calls `each` with every person's position and ordinal, and their segments of each day.
-    pub fn each_month(&self, mut each: impl FnMut((usize, u32), Person, &[&[StayRow]])) {
-        let mut later: Vec<&[StayRow]> = self.days.iter().map(Vec::as_slice).collect();
+    /// Calls `each` with every person's position and ordinal, and their sightings of each day.
+    pub fn each_month(&self, mut each: impl FnMut((usize, u32), Person, &[&[Sighting]])) {
+        let mut later: Vec<&[Sighting]> = self.days.iter().map(Vec::as_slice).collect();
         let mut own = later.clone();
         for (at, (ordinal, &person)) in (self.first..).zip(&self.people).enumerate() {
             for (own, later) in own.iter_mut().zip(&mut later) {
-                let rows = later.iter().take_while(|it| it.segment.person == ordinal).count();
+                let rows = later.iter().take_while(|it| it.person == ordinal).count();
                 (*own, *later) = later.split_at(rows);
             }
             each((at, ordinal), person, &own);
@@ -205,8 +205,9 @@ impl Sources {
         let mut tables = Vec::new();
         for (table, file) in files.tables.iter().enumerate() {
             let (day, lists) = (self.days.iter().position(|it| *it == table), self.lists_of(table));
-            let kinds = lists.iter().map(|(_, it)| it.kind).chain(day.map(|_| RowKind::Stay));
-            let mut columns: Vec<&str> = kinds.flat_map(RowKind::columns).collect();
+            let mut columns: Vec<&str> =
+                lists.iter().flat_map(|(_, it)| it.kind.columns()).collect();
+            columns.extend(day.into_iter().flat_map(|_| file.columns_of_sightings()));
             columns.sort_unstable();
             columns.dedup();
             tables.push((RowCursor::new(file.scan(&columns, range, BATCH)?), day, lists));
@@ -225,7 +226,7 @@ impl Sources {
             for (cursor, day, lists) in &mut tables {
                 cursor.take(&own, |batch, rows| {
                     if let Some(day) = *day {
-                        block.days[day].extend(StayRow::rows(batch, rows.clone(), Path::new(""))?);
+                        block.days[day].extend(Sighting::rows(batch, rows.clone(), Path::new(""))?);
                     }
                     lists.iter().try_for_each(|(list, TableReading { kind, withheld, .. })| {
                         withheld.pack(*kind, batch, rows.clone(), own.start, &mut packed[*list])

@@ -12,21 +12,21 @@ use privacy::BoundingKey;
 use publication::View;
 use publication::dimension::Dimension;
 use serde::{Deserialize, Serialize};
+use stays::learning::Round;
 
 use super::blocks::{Block, Files, Rows};
 use super::counters::Counters;
 use super::crossing::Crossing;
 use super::crowd_cells::CrowdCells;
 use super::derived_row::DerivedRow;
+use super::learning;
 use super::list_cells::ListCells;
-use super::month::{Deriver, Month};
+use super::month::{Deriver, ModelNumber, Month};
 use super::person::Person;
 use super::recall::Recall;
-use super::settings::{Count, Counting, Feed, Settings};
-use super::silence::Silence;
+use super::settings::{Count, Feed, Settings};
 use super::site_uses::{SiteUses, site_numbers};
 use super::tally::Tally;
-use super::thinning;
 use vault::Snapshot;
 
 /// The ordinal of a visitor from abroad, and the code of their country.
@@ -101,8 +101,6 @@ struct Derived {
     lists: Vec<Rows>,
     /// One for each list of visits that the settings add up by site.
     by_site: Vec<SiteUses>,
-    /// What each person's silences may hide; empty if no stays are read.
-    silences: Vec<Silence>,
 }
 
 impl Derived {
@@ -173,13 +171,25 @@ impl<'feed> Tap<'feed> {
 enum Counter<'count> {
     /// The cohorts and whether each is negated, the plan's own rows, and their tally.
     Cells(Vec<(Tap<'count>, bool)>, Box<(Tap<'count>, Tally)>),
-    Thinning(&'count Feed, Counters),
+    /// The people who take part, the round with its model, and its sums. It gets its people while their months are read.
+    Learning(&'count Feed, (Round, ModelNumber), Counters),
 }
 
 impl<'count> Counter<'count> {
-    fn new(count: &'count Count, key: BoundingKey) -> Result<Self> {
-        if count.counting == Counting::Thinning {
-            return Ok(Self::Thinning(&count.own, thinning::counters()));
+    fn new(
+        count: &'count Count,
+        key: BoundingKey,
+        month: Option<&mut Month>,
+        masts: usize,
+    ) -> Result<Self> {
+        if let Some(round) = count.stage.round {
+            let month = month.ok_or_else(|| super::stopped(&"only a plan of stays can learn"))?;
+            let model = month.model_with(&count.stage.learned);
+            return Ok(Self::Learning(
+                &count.own,
+                (round, model),
+                learning::counters(round, masts),
+            ));
         }
         let cohorts = count.cohorts.iter().map(|it| (Tap::new(&it.0), it.1)).collect();
         let tally = Tally::new(count.own.spec.clone(), key)?;
@@ -188,12 +198,7 @@ impl<'count> Counter<'count> {
 
     /// Counts the cells of those people of a block who are in every cohort.
     fn add(&mut self, block: &Block, derived: &Derived) {
-        let (cohorts, own) = match self {
-            Self::Cells(cohorts, own) => (cohorts, own),
-            Self::Thinning(feed, counters) => {
-                return add_recalled_vectors(feed, block, derived, counters);
-            }
-        };
+        let Self::Cells(cohorts, own) = self else { return };
         let (own, tally) = &mut **own;
         for (at, role) in derived.roles.iter().enumerate() {
             if !role.is_in(own.feed.view) || !own.feed.is_paid_by(block.people[at]) {
@@ -214,8 +219,7 @@ impl<'count> Counter<'count> {
             let person = derived.person(block, at, own.feed);
             let rows = own.rows(block, derived, at);
             if !is_outside {
-                let silence = derived.silences.get(at).copied().unwrap_or_default();
-                tally.add(Person { silence, ..person }, &rows.iter().copied());
+                tally.add(person, &rows.iter().copied());
             }
         }
     }
@@ -227,18 +231,7 @@ impl<'count> Counter<'count> {
     fn into_counters(self) -> Counters {
         match self {
             Self::Cells(_, own) => own.1.into_counters(),
-            Self::Thinning(_, counters) => counters,
-        }
-    }
-}
-
-/// Adds the people of a block to a calibration that reads the shelf. Any other gets them while their months are inferred.
-fn add_recalled_vectors(feed: &Feed, block: &Block, derived: &Derived, counters: &mut Counters) {
-    let Some(list) = feed.derived else { return };
-    for (at, role) in derived.roles.iter().enumerate() {
-        let person = derived.person(block, at, feed);
-        if *role == Role::Customer && feed.is_paid_by(person) && feed.spec.admits(person) {
-            thinning::add(thinning::of_rows(derived.lists[list].of(at)), counters);
+            Self::Learning(.., counters) => counters,
         }
     }
 }
@@ -264,11 +257,15 @@ pub fn count(
     (memory, mut recall): (usize, Option<Recall<'_>>),
     go_on: impl Fn(usize, usize) -> Result<usize>,
 ) -> Result<Vec<Counters>> {
-    let counters = settings.counts.iter().zip(keys).map(|it| Counter::new(it.0, *it.1));
-    let mut counters = counters.collect::<Result<Vec<_>>>()?;
-    let mut stays = settings.ground.as_ref().map(|ground| {
-        let derivers = settings.derived.iter().map(|it| (it.0.on(ground), it.1));
-        (Month::new(Arc::clone(ground)), derivers.collect::<Vec<_>>())
+    let mut month = settings.ground.as_ref().map(|ground| Month::new(Arc::clone(ground)));
+    let mut counters = Vec::new();
+    for (count, key) in settings.counts.iter().zip(keys) {
+        counters.push(Counter::new(count, *key, month.as_mut(), settings.masts())?);
+    }
+    let mut stays = month.map(|mut month| {
+        let derivers: Vec<_> =
+            settings.derived.iter().map(|it| (it.0.on(&mut month), it.1)).collect();
+        (month, derivers)
     });
     let mut derived = Derived::default();
     derived.lists.resize(settings.derived.len(), Rows::default());
@@ -279,17 +276,15 @@ pub fn count(
             uses.add_up((0..block.people.len()).map(|at| block.lists[*list].of(at)));
         }
         if let Some(Recall::Reading(readers)) = &mut recall {
-            derived.silences.clear();
-            derived.silences.resize(block.people.len(), Silence::NONE);
             for (reader, list) in readers.iter_mut().zip(&mut derived.lists) {
-                reader.read(block, list, &mut derived.silences)?;
+                reader.read(block, list)?;
             }
         } else if let Some((month, derivers)) = &mut stays {
             derive((block, month), derivers, &mut derived, &mut counters);
         }
         if let Some(Recall::Writing(writers)) = &mut recall {
             for (writer, list) in writers.iter_mut().zip(&derived.lists) {
-                writer.write(block, list, &derived.silences);
+                writer.write(block, list);
             }
         }
         for counter in &mut counters {
@@ -305,25 +300,21 @@ pub fn count(
     Ok(counters.into_iter().map(Counter::into_counters).collect())
 }
 
-/// Replaces the derived rows by those of a block, and adds its people to the calibrations.
+/// Replaces the derived rows by those of a block, and adds its people to the sums of learning.
 fn derive(
     (block, month): (&Block, &mut Month),
     derivers: &[(Deriver, Option<usize>)],
-    Derived { roles, lists, silences, .. }: &mut Derived,
+    Derived { roles, lists, .. }: &mut Derived,
     counters: &mut [Counter<'_>],
 ) {
     lists.iter_mut().for_each(Rows::clear);
-    silences.clear();
     block.each_month(|(at, _), person, days| {
         let (role, mut lived) = (roles[at], month.of(person, days));
         for ((deriver, homes), list) in derivers.iter().zip(&mut *lists) {
             list.push(|rows| {
                 let (first, earlier) = (rows.len(), homes.map(|it| block.lists[it].of(at)));
                 if role.is_in(deriver.view) {
-                    match deriver.day_of_thinning() {
-                        Some(day) => thinning::append_rows(&mut lived, day, rows),
-                        None => lived.append(deriver, earlier.unwrap_or_default(), rows),
-                    }
+                    lived.append(deriver, earlier.unwrap_or_default(), rows);
                 }
                 if let Role::Guest(country) = role {
                     let country = DerivedRow::default().with(Dimension::Mcc, country);
@@ -331,15 +322,12 @@ fn derive(
                 }
             });
         }
-        silences.push(lived.silence());
-        let mut vectors = None;
         for counter in counters.iter_mut().filter(|_| role == Role::Customer) {
-            if let Counter::Thinning(own, counters) = counter
-                && own.is_paid_by(person)
-                && own.spec.admits(own.housed(person, lists, at))
-                && let Some(own) = vectors.get_or_insert_with(|| thinning::vectors(&mut lived))
+            if let Counter::Learning(feed, (round, model), sums) = counter
+                && feed.is_paid_by(person)
+                && feed.spec.admits(feed.housed(person, lists, at))
             {
-                thinning::add(own.clone(), counters);
+                learning::add(lived.vectors(*round, *model), sums);
             }
         }
     });

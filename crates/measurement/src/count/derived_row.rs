@@ -11,10 +11,10 @@ use publication::model::{Holds, Values};
 use publication::{Filter, Measure, View};
 use serde::{Deserialize, Serialize};
 
-use super::layout::{AMOUNT, DAY, HOUR, PARTS, find, mask, part, place};
+use super::layout::{AMOUNT, COPY_OF_TRIP, DAY, HOUR, PARTS, find, mask, part, place};
 pub use super::layout::{bits, take};
-use super::silence::Trace;
 use super::terms::Term;
+use super::weighting::{UNSEEN_UNITS, whole};
 use error::{Error, Result};
 use planning::plan::{PrivatePlan, snapshot_hours_in};
 
@@ -68,10 +68,17 @@ impl DerivedRow {
         self.put(amount, &AMOUNT)
     }
 
-    /// With the trace that it left, in the bits of a stay or of a trip.
+    /// With the unseen ones that it stands for, in the bits of a stay or of a routine.
     #[inline]
-    pub fn traced(self, trace: Trace, bits: &Range<u32>) -> Self {
-        self.put(trace.code(), bits)
+    pub fn standing_for(self, unseen: f32, bits: &Range<u32>) -> Self {
+        let units = whole(f64::from(unseen) * f64::from(UNSEEN_UNITS));
+        self.put(u16::try_from(units).unwrap_or_default(), bits)
+    }
+
+    /// The copy of a trip that stands for an unseen one.
+    #[inline]
+    pub fn as_copy(self) -> Self {
+        self.put(1, &COPY_OF_TRIP)
     }
 
     /// The row of a number.

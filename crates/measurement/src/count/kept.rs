@@ -50,8 +50,6 @@ pub struct Waiting {
     owners: Vec<Entry>,
     /// Where the rows of each person end.
     ends: Vec<usize>,
-    /// What each row weighs; empty where rows are not weighted.
-    weights: Vec<u64>,
     /// The most rows of one person.
     longest: usize,
 }
@@ -81,19 +79,11 @@ impl Waiting {
         &self.rows[span(&self.ends, owner)]
     }
 
-    /// Gives each row its weight.
-    pub fn weigh(&mut self, weighting: &Weighting) {
-        let rows = self.rows.iter().zip(&self.owners);
-        self.weights
-            .extend(rows.map(|it| weighting.weight(self.people[it.1.owner()].silence, *it.0)));
-    }
-
     pub fn clear(&mut self) {
         self.people.clear();
         self.rows.clear();
         self.owners.clear();
         self.ends.clear();
-        self.weights.clear();
         self.longest = 0;
     }
 }
@@ -169,41 +159,44 @@ impl Gatherer {
         kept.entries.truncate(distinct);
         kept.find_ends(waiting.people.len());
         kept.amounts.resize(measures.len(), Vec::new());
-        if headcount.is_some() && !measures.is_empty() {
+        let headcount = headcount.zip(weighting).filter(|_| !measures.is_empty());
+        if let Some((_, weighting)) = headcount {
             self.seen.clear();
             self.seen.resize(distinct, SeenInCell::default());
             for &(at, entry) in &*found {
-                self.seen[position(entry)]
-                    .add(waiting.rows[at], waiting.weights.get(at).copied().unwrap_or_default());
+                let row = waiting.rows[at];
+                self.seen[position(entry)].add(row, weighting.unseen(row));
             }
         }
         for (&measure, totals) in measures.iter().zip(&mut kept.amounts) {
             totals.clear();
             totals.resize(distinct, 0);
-            let rows = found.iter().map(|&(at, entry)| (at, waiting.rows[at], position(entry)));
-            if let Some(headcount) = headcount {
-                for ((total, entry), seen) in totals.iter_mut().zip(&kept.entries).zip(&self.seen) {
-                    *total = headcount.amount(measure, waiting.people[entry.owner()], *seen);
+            let rows = found.iter().map(|&(at, entry)| (waiting.rows[at], position(entry)));
+            if let Some((headcount, weighting)) = headcount {
+                for (total, seen) in totals.iter_mut().zip(&self.seen) {
+                    *total = headcount.amount(measure, *seen, weighting);
                 }
                 round_weighted(totals, &kept.entries, &waiting.people);
             } else if measure == Measure::AverageDay && map.has_days() {
-                rows.for_each(|(_, row, entry)| totals[entry] |= u64::from(RowMap::day(row)));
+                rows.for_each(|(row, entry)| totals[entry] |= u64::from(RowMap::day(row)));
                 let days = |it: u64| (it & !(1 << OTHER_DAY)).count_ones().max(1);
                 for total in totals {
                     *total = days(*total).into();
                 }
-            } else if weighting.is_some_and(|it| it.raises(measure)) {
-                let weighed = |at: usize, row: u64| amount(row, measure) * waiting.weights[at];
-                rows.for_each(|(at, row, entry)| totals[entry] += weighed(at, row));
+            } else if let Some(weighting) = weighting.filter(|it| it.raises(measure)) {
+                rows.for_each(|(row, entry)| totals[entry] += weighting.weight(row));
                 round_weighted(totals, &kept.entries, &waiting.people);
+            } else if let Some(weighting) = weighting.filter(|_| measure == Measure::Observed) {
+                // A copy is in the cell of its trip, so each total is one or more.
+                rows.for_each(|(row, entry)| totals[entry] += u64::from(weighting.is_seen(row)));
             } else if measure == Measure::Minutes {
-                rows.for_each(|(_, row, entry)| totals[entry] += super::row_map::minutes(row));
+                rows.for_each(|(row, entry)| totals[entry] += super::row_map::minutes(row));
                 // The quorum of a sum needs a unit of everybody in its cell.
                 for total in totals {
                     *total = (*total).max(1);
                 }
             } else {
-                rows.for_each(|(_, row, entry)| totals[entry] += amount(row, measure));
+                rows.for_each(|(row, entry)| totals[entry] += amount(row, measure));
             }
         }
     }
@@ -216,12 +209,12 @@ impl Gatherer {
         weighting: Option<&Weighting>,
         kept: &mut Kept,
     ) {
-        let is_weighted = weighting.is_some_and(|it| it.raises(Measure::Rows));
+        let weighting = weighting.filter(|it| it.raises(Measure::Rows));
         let mut bins = vec![vec![0; kept.entries.len()]; edges.len()];
         for &(at, entry) in &self.found[..self.rows_found] {
             let own = bin(edges, amount(waiting.rows[at], Measure::Minutes));
             bins[own][position(entry)] +=
-                if is_weighted { waiting.weights[at] } else { WEIGHT_UNITS };
+                weighting.map_or(WEIGHT_UNITS, |it| it.weight(waiting.rows[at]));
         }
         for (at, entry) in kept.entries.iter().enumerate() {
             let coin = Weighting::coin(waiting.people[entry.owner()], entry.cell());

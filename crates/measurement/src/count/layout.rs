@@ -21,17 +21,18 @@ pub const PLACES: [Range<u32>; 2] = [22..38, 38..54];
 pub const PARTS: [Range<u32>; 4] =
     [54..64, HOUR.start..WEEKEND.end, place(Role::Destination), place(Role::Origin)];
 
-/// Where a stay has its trace, and where a trip has.
-pub const TRACE_OF_STAY: Range<u32> = 52..54;
-pub const TRACE_OF_TRIP: Range<u32> = 62..64;
+/// Where a stay and a routine have the unseen ones that they stand for, and where a trip is marked as a copy.
+pub const UNSEEN_OF_STAY: Range<u32> = 46..54;
+pub const UNSEEN_OF_ROUTINE: Range<u32> = AMOUNT;
+pub const COPY_OF_TRIP: Range<u32> = 63..64;
 const _: () = {
     assert!(
-        beside(Dimension::Dwell, BITS) & mask(&TRACE_OF_STAY) << TRACE_OF_STAY.start == 0,
-        "a band has the bits of a stay's trace"
+        beside(Dimension::Dwell, BITS) & mask(&UNSEEN_OF_STAY) << UNSEEN_OF_STAY.start == 0,
+        "a band has the bits of a stay's weight"
     );
     assert!(
-        beside(Dimension::Purpose, BITS) >> TRACE_OF_TRIP.start == 0,
-        "a band has the bits of a trip's trace"
+        beside(Dimension::Purpose, BITS) >> COPY_OF_TRIP.start == 0,
+        "a band has the bit of a trip's copy"
     );
 };
 

@@ -1,242 +1,48 @@
-//! One person's month: from the sealed segments of each day to the rows of `stay`, `trip` and `routine`.
+//! One person's month: from the stored sightings of each day to the rows of every view of place.
 //!
-//! (1) The masts at which the person was seen become places (`places`). (2) The night home and the workplace are found
-//! (`anchors`). (3) Visits fill the silences (`visits`). (4) Each place gets a sector: the person's coin draws one from
-//! its mast's shares, unless it is the home and lies near the address. (5) The rows of the view follow (`rows`).
-//! Guarantee: the rows depend on this person's segments and attributes, the public network and the list of loaded days,
-//! and on nothing else. Proof: tally.md. Source: products §10.
+//! (1) The sightings are put on one line of steps (`timeline`). (2) The usual home is found, and gets a sector (`anchors`).
+//! (3) The crate `stays` infers places, stays and trips. (4) Each place gets a sector (`ground`), and each stay is cut into
+//! days (`timeline`). (5) The rows of the view follow (`rows`, `trips`, `present`, `zones`).
+//! Guarantee: the rows depend on this person's sightings and attributes, on the public network and the list of loaded days,
+//! and on what was learned and released before, and on nothing else. Proof: tally.md. Source: products §10.
 
 mod anchors;
-mod clock;
-mod commute;
+mod ground;
 mod journeys;
 mod migration;
-mod places;
 mod present;
 mod rows;
-mod spells;
 #[cfg(test)]
 mod tests;
 mod timeline;
-mod traces;
-mod trip_rate;
-mod visits;
-mod ways;
+mod trips;
 mod zones;
 
-use std::ops::Range;
-use std::sync::{Arc, OnceLock};
+use std::sync::Arc;
 
-use jiff::civil::Date;
+use planning::plan::{PrivatePlan, snapshot_hours_in};
 use publication::customers::Standing;
 use publication::dimension::Dimension;
 use publication::{Measure, View};
-use reference::{Geography, Network, Point, Territory};
+use reference::Point;
 use serde::{Deserialize, Serialize};
+use stays::learning::{self, Round, Vector};
+use stays::{Learned, Model, Phone};
+use vault::homes::EarlierHome;
+use vault::sighting::Sighting;
 
 use super::derived_row::DerivedRow;
 use super::night_home_row;
 use super::person::Person;
-use super::silence::{Silence, Trace};
-use anchors::Anchors;
-use error::Result;
-use planning::plan::{PrivatePlan, snapshot_hours_in};
+use super::stage::Stage;
+use anchors::{Anchors, Residence, Work};
+pub use ground::Ground;
+use ground::{Day, Spot};
 use present::{EVERY_HOUR, HourGrid};
-use rows::Habit;
-pub(super) use timeline::Seen;
-use timeline::Timeline;
-use vault::homes::EarlierHome;
-use vault::stay::{LocalDay, OUTSIDE, SegmentKind, StayRow};
-use vault::{Snapshot, masts};
+use rows::{Habit, Life};
+use timeline::Piece;
+use trips::TripLength;
 use zones::Zones;
-
-/// The local hours that are not night, for stays by night.
-const WAKING: Range<u8> = 8..20;
-
-/// The public facts that stays are read with.
-#[derive(Clone, Serialize, Deserialize)]
-pub struct Ground {
-    network: Arc<Network>,
-    geography: Arc<Geography>,
-    /// The loaded days, ascending.
-    days: Vec<Day>,
-    zones: Zones,
-    /// Whether the month has no addresses at all.
-    has_night_homes: bool,
-    /// Whether the people at each mast are outside the geography; found when the first month is inferred.
-    #[serde(skip)]
-    is_outside: Arc<OnceLock<Vec<bool>>>,
-}
-
-/// A loaded day.
-#[derive(Clone, Copy, Serialize, Deserialize)]
-struct Day {
-    /// Its position in the period.
-    number: u8,
-    is_free: bool,
-    local: LocalDay,
-}
-
-impl Ground {
-    /// The ground of a snapshot.
-    ///
-    /// # Errors
-    /// `F10` when its masts cannot be read.
-    pub fn of(snapshot: &Snapshot) -> Result<Self> {
-        let stays = &snapshot.stays;
-        let network = stays.masts.as_deref().map(masts::read).transpose()?.unwrap_or_default();
-        let day = |date: Date| {
-            let number = u8::try_from(date.day() - 1).unwrap_or_default();
-            let local = LocalDay::new(date, &stays.zone)?;
-            Ok(Day { number, is_free: snapshot.is_free(date), local })
-        };
-        let days = stays.days.iter().map(|it| day(it.0)).collect::<Result<_>>()?;
-        Ok(Self {
-            network: Arc::new(network),
-            geography: Arc::clone(&snapshot.geography),
-            days,
-            zones: Zones::default(),
-            has_night_homes: snapshot.has_night_homes(),
-            is_outside: Arc::default(),
-        })
-    }
-
-    /// The position of each loaded day in the period, whether it is free, and its hours.
-    pub fn days(&self) -> impl Iterator<Item = (usize, bool, LocalDay)> {
-        self.days.iter().map(|it| (it.number.into(), it.is_free, it.local))
-    }
-
-    fn district(&self, spot: Spot) -> Option<u16> {
-        self.sector(spot).map(|it| it.district)
-    }
-
-    fn sector(&self, spot: Spot) -> Option<&reference::Sector> {
-        self.geography.sectors.get(spot.position())
-    }
-
-    /// The sector at a position in the geography's list; [`Spot::NONE`] beyond it.
-    fn spot(&self, position: usize) -> Spot {
-        let own = u32::try_from(position).ok().zip(self.geography.short(position));
-        let district = self.geography.sectors.get(position).map_or(u16::MAX, |it| it.district);
-        own.map_or(Spot::NONE, |(position, short)| Spot { position, short, district })
-    }
-
-    /// The sector in which a person at a mast is counted: [`Spot::NONE`] outside the geography, and none at a shut mast.
-    fn drawn(&self, mast: u32, token: u32) -> Option<Spot> {
-        if mast == OUTSIDE {
-            return Some(Spot::NONE);
-        }
-        let position = self.network.position(mast, token)?;
-        let is_outside = self
-            .is_outside
-            .get_or_init(|| Territory::masts_outside(&self.geography, &self.network));
-        Some(if *is_outside.get(usize::try_from(mast).ok()?)? {
-            Spot::NONE
-        } else {
-            self.spot(position)
-        })
-    }
-}
-
-/// A sector, and the number that stands for it in a row.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub struct Spot {
-    position: u32,
-    short: u16,
-    /// The number of its district, or one beyond all districts.
-    district: u16,
-}
-
-impl Spot {
-    const NONE: Self =
-        Self { position: u32::MAX, short: super::derived_row::NO_SECTOR, district: u16::MAX };
-
-    fn position(self) -> usize {
-        vault::sectors::position(self.position)
-    }
-}
-
-impl From<Spot> for u16 {
-    fn from(spot: Spot) -> Self {
-        spot.short
-    }
-}
-
-/// A segment in steps of the clock.
-#[derive(Clone, Copy)]
-pub struct Sighting {
-    /// The position of its day among the loaded ones.
-    pub day: usize,
-    pub start: usize,
-    pub end: usize,
-    pub mast: u32,
-    pub kind: SegmentKind,
-    pub is_in_working_hours: bool,
-    /// None abroad.
-    pub place: Option<usize>,
-}
-
-/// One day's part of a visit, or a brief sighting that is no part of one.
-#[derive(Clone, Copy)]
-struct Piece {
-    day: Day,
-    start: u16,
-    end: u16,
-    mast: u32,
-    sector: Spot,
-    kind: SegmentKind,
-    /// Whether a trip from the stay before ends at its start.
-    is_arrival: bool,
-    /// How its visit was seen, and how the way to it was.
-    trace: Trace,
-    trace_of_arrival: Trace,
-}
-
-impl Piece {
-    const fn steps(&self) -> u16 {
-        self.end.saturating_sub(self.start)
-    }
-
-    /// Extends it over a later piece. Both together are missed no more often than the one that is better seen.
-    fn join(&mut self, next: &Self) {
-        self.end = self.end.max(next.end);
-        if !next.is_pass() {
-            self.trace = if self.is_pass() { next.trace } else { self.trace.min(next.trace) };
-        }
-    }
-
-    fn is_stay(&self) -> bool {
-        self.kind == SegmentKind::Stay
-    }
-
-    const fn is_pass(&self) -> bool {
-        matches!(self.kind, SegmentKind::Move | SegmentKind::Undetermined)
-    }
-
-    /// How many of its steps lie in some local hours.
-    fn within(&self, hours: Range<u8>) -> u16 {
-        self.day.local.within(self.start..self.end, hours)
-    }
-
-    /// Whether most of it lies at night.
-    fn is_at_night(&self) -> bool {
-        2 * u32::from(self.within(WAKING)) < u32::from(self.steps())
-    }
-
-    /// The steps from its end to the start of a later piece; `None` if a whole day lies between them.
-    fn gap_to(&self, next: &Self) -> Option<u16> {
-        match next.day.number.checked_sub(self.day.number)? {
-            0 => Some(next.start.saturating_sub(self.end)),
-            1 => Some(self.day.local.steps().saturating_sub(self.end).saturating_add(next.start)),
-            _ => None,
-        }
-    }
-}
-
-/// Whether the tile of a mast reaches a sector.
-fn serves(mast: u32, sector: Spot, network: &Network) -> bool {
-    network.mast(mast).is_some_and(|it| it.sectors().any(|it| it.0 == sector.position()))
-}
 
 /// Which rows a plan needs of its view.
 #[derive(Clone, Copy, PartialEq, Serialize, Deserialize)]
@@ -250,8 +56,6 @@ enum RowForm {
     AverageDay,
     /// Present people by date, with a bit for each hour that any table reads.
     AtHours(u32),
-    /// No rows of a view, but the coordinates of the person's vectors in a calibration.
-    Thinning,
     /// No rows of a view, but the person's home, if it is not simply the address.
     NightHome,
 }
@@ -262,12 +66,14 @@ pub struct Derivation {
     view: View,
     form: RowForm,
     zones: Zones,
+    /// What the model infers stays with; the prior where the rows need no stays.
+    learned: Arc<Learned>,
 }
 
 impl Derivation {
-    /// That of a plan, with the own zones that it names.
+    /// That of a plan at a stage, with the own zones that it names.
     #[must_use]
-    pub fn of(plan: &PrivatePlan) -> Self {
+    pub fn of(plan: &PrivatePlan, stage: &Stage) -> Self {
         let zones = Zones::of(plan);
         let view = match plan.view {
             View::StaySite if zones.are_named() => View::ZonePresence,
@@ -288,31 +94,29 @@ impl Derivation {
         } else {
             RowForm::Usual
         };
-        Self { view, form, zones }
+        let stage = if Stage::matters_to_view(view) { stage } else { &Stage::default() };
+        Self { view, form, zones, learned: Arc::clone(&stage.learned) }
     }
 
     /// Those that most questions use.
-    pub fn of_stays_and_trips() -> [Self; 2] {
+    pub fn of_stays_and_trips(stage: &Stage) -> [Self; 2] {
         [View::Stay, View::Trip].map(|view| Self {
             view,
             form: RowForm::Usual,
             zones: Zones::default(),
+            learned: Arc::clone(&stage.learned),
         })
-    }
-
-    /// That of a calibration which is kept on the shelf.
-    pub fn of_thinning() -> Self {
-        Self { view: View::Stay, form: RowForm::Thinning, zones: Zones::default() }
     }
 
     /// That of the homes which [`Lived::housed`] finds.
     pub fn of_night_homes() -> Self {
-        Self { view: View::Stay, form: RowForm::NightHome, zones: Zones::default() }
+        let learned = Stage::default().learned;
+        Self { view: View::Stay, form: RowForm::NightHome, zones: Zones::default(), learned }
     }
 
     /// Whether its rows say something of the whole month. They are filed under the first loaded day.
     pub const fn is_of_whole_month(&self) -> bool {
-        matches!(self.form, RowForm::Thinning | RowForm::NightHome)
+        matches!(self.form, RowForm::NightHome)
     }
 
     /// Whether its rows are worth keeping: they are few, each has a day, and they are the same for everybody who asks.
@@ -323,40 +127,40 @@ impl Derivation {
             && self.zones == Zones::default()
     }
 
-    /// Ready to derive rows on some ground.
+    /// Ready to derive rows from the months that `month` infers.
     #[must_use]
-    pub fn on(&self, ground: &Ground) -> Deriver {
-        let ground = Ground { zones: self.zones.clone(), ..ground.clone() };
-        let Self { view, form, .. } = *self;
-        Deriver { view, is_of_journeys: view.is_of_journeys(), form, ground }
+    pub fn on(&self, month: &mut Month) -> Deriver {
+        let mut ground = Ground::clone(&month.ground);
+        ground.zones = self.zones.clone();
+        Deriver { view: self.view, form: self.form, ground, model: month.model_with(&self.learned) }
     }
 }
 
 /// A derivation with its ground.
 pub struct Deriver {
     pub view: View,
-    is_of_journeys: bool,
     form: RowForm,
     ground: Ground,
+    model: ModelNumber,
 }
 
-impl Deriver {
-    /// If it stands for a calibration, the day that its rows are filed under: the first loaded one.
-    pub fn day_of_thinning(&self) -> Option<u8> {
-        self.ground.days.first().filter(|_| self.form == RowForm::Thinning).map(|day| day.number)
-    }
-}
+/// The position of a model among those of a [`Month`].
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub struct ModelNumber(usize);
 
 /// Infers the month of one person after another; its lists are only room, and are emptied for each.
 pub struct Month {
     ground: Arc<Ground>,
-    timeline: Timeline,
+    /// One for each set of learned values that the plans of a pass are counted with.
+    models: Vec<(Arc<Learned>, Model)>,
+    sightings: Vec<stays::Sighting>,
+    /// The sector of each place.
+    sectors: Vec<Spot>,
+    pieces: Vec<Piece>,
+    /// Empty until they are needed.
+    habits: Vec<Habit>,
     /// Masts or districts, each with a number of steps.
     tally: Vec<(u32, u32)>,
-    /// The habits, packed stays and packed trips that follow from the timeline; empty until they are needed.
-    habits: Vec<Habit>,
-    stays: Vec<u64>,
-    trips: Vec<u64>,
     /// The middle of each district.
     middles: Vec<Point>,
 }
@@ -364,201 +168,168 @@ pub struct Month {
 impl Month {
     #[must_use]
     pub fn new(ground: Arc<Ground>) -> Self {
+        let middles = ground.geography.districts.iter().map(|it| Point::new(it.lat, it.lon));
         Self {
-            timeline: Timeline::new(&ground),
-            tally: Vec::new(),
+            models: Vec::new(),
+            sightings: Vec::new(),
+            sectors: Vec::new(),
+            pieces: Vec::new(),
             habits: Vec::new(),
-            stays: Vec::new(),
-            trips: Vec::new(),
-            middles: ground
-                .geography
-                .districts
-                .iter()
-                .map(|it| Point::new(it.lat, it.lon))
-                .collect(),
+            tally: Vec::new(),
+            middles: middles.collect(),
             ground,
         }
     }
 
-    fn find_habits(&mut self, anchors: Anchors) {
-        if self.habits.is_empty() {
-            let life = rows::Life { pieces: &self.timeline.pieces, anchors, ground: &self.ground };
-            life.find_habits(&self.middles, self.timeline.silence, &mut self.habits);
-        }
-    }
-
-    fn find_stays(&mut self, anchors: Anchors) {
-        self.find_habits(anchors);
-        if self.stays.is_empty() {
-            let life = rows::Life { pieces: &self.timeline.pieces, anchors, ground: &self.ground };
-            life.stays(&self.habits, &self.middles, |row| self.stays.push(row.pack()));
-        }
-    }
-
-    fn find_trips(&mut self, anchors: Anchors) {
-        if self.trips.is_empty() {
-            let life = rows::Life { pieces: &self.timeline.pieces, anchors, ground: &self.ground };
-            self.trips.extend(life.trips().map(DerivedRow::pack));
-        }
+    /// The number of its model with these values, which is added if it is new.
+    pub fn model_with(&mut self, learned: &Arc<Learned>) -> ModelNumber {
+        let known = self.models.iter().position(|(known, _)| known == learned);
+        ModelNumber(known.unwrap_or_else(|| {
+            let (radio, calendar) = (self.ground.radio(), self.ground.calendar());
+            let model = Model::new(Arc::clone(radio), Arc::clone(calendar), learned);
+            self.models.push((Arc::clone(learned), model));
+            self.models.len() - 1
+        }))
     }
 
     /// The month of a person with these stored rows of each loaded day.
     pub const fn of<'own>(&'own mut self, person: Person, days: Days<'own>) -> Lived<'own> {
-        Lived { month: self, person, days, anchored: None, inferred: None, silence: Silence::NONE }
+        Lived { month: self, person, days, residence: None, inferred: None }
     }
 }
 
 /// A person's stored rows of each loaded day.
-pub type Days<'day> = &'day [&'day [StayRow]];
+pub type Days<'day> = &'day [&'day [Sighting]];
 
 /// The month of one person, which is inferred when it is first needed.
 pub struct Lived<'own> {
     month: &'own mut Month,
     person: Person,
     days: Days<'own>,
-    /// What was found in all spells, while the timeline holds their sightings and not yet their pieces.
-    anchored: Option<(Anchors, Seen)>,
-    /// What the timeline holds: whether it is of the thinned half, and what was found.
-    inferred: Option<(bool, Anchors, Seen)>,
-    silence: Silence,
+    /// Once it is known, the month has this person's sightings.
+    residence: Option<Residence>,
+    /// The model whose stays the month has, and the anchors that follow from them.
+    inferred: Option<(ModelNumber, Anchors)>,
 }
 
 impl Lived<'_> {
-    fn infer(&mut self, is_thinned: bool) -> (Anchors, Seen) {
-        if let Some((_, anchors, seen)) = self.inferred.filter(|it| it.0 == is_thinned) {
-            return (anchors, seen);
-        }
-        let Month { ground, timeline, habits, stays, trips, .. } = &mut *self.month;
-        habits.clear();
-        trips.clear();
-        stays.clear();
-        let anchored = self.anchored.take().filter(|_| !is_thinned);
-        let anchored = anchored
-            .unwrap_or_else(|| timeline.find_anchors(self.person, (self.days, is_thinned), ground));
-        let (anchors, seen) = timeline.find_pieces(self.person, anchored, ground);
-        self.inferred = Some((is_thinned, anchors, seen));
-        if !is_thinned {
-            self.silence = seen.silence;
-        }
-        (anchors, seen)
+    /// Where the person lives. That needs no stays, which are most of an inference.
+    fn residence(&mut self) -> Residence {
+        let Month { ground, sightings, .. } = &mut *self.month;
+        *self.residence.get_or_insert_with(|| {
+            timeline::read(self.days, ground, sightings);
+            Residence::of(self.person, sightings, ground)
+        })
     }
 
-    /// The home and the workplace, from all spells. They need no visits, which are most of an inference.
-    fn anchors(&mut self) -> Anchors {
-        if let Some((false, anchors, _)) = self.inferred {
+    fn infer(&mut self, number: ModelNumber) -> Anchors {
+        if let Some((_, anchors)) = self.inferred.filter(|(inferred, _)| *inferred == number) {
             return anchors;
         }
-        self.inferred = None;
-        let Month { ground, timeline, .. } = &mut *self.month;
-        let find = || timeline.find_anchors(self.person, (self.days, false), ground);
-        self.anchored.get_or_insert_with(find).0
+        let (residence, token) = (self.residence(), self.person.token);
+        let Month { ground, models, sightings, sectors, pieces, habits, .. } = &mut *self.month;
+        let month = models[number.0].1.infer(Phone { sightings, home: residence.home, token });
+        let others = month.places.iter().skip(1);
+        sectors.clear();
+        sectors.push(residence.sector.unwrap_or(Spot::NONE));
+        sectors.extend(others.map(|place| ground.sector_of(place.antenna, place.position, token)));
+        timeline::cut_into_days(month, sectors, ground, pieces);
+        habits.clear();
+        let work =
+            month.workplace.map(|workplace| Work { workplace, sector: sectors[workplace.place] });
+        self.inferred.insert((number, Anchors { residence, work })).1
     }
 
-    /// What the silences may hide, without thinning; nothing if no rows were inferred.
-    pub const fn silence(&self) -> Silence {
-        self.silence
+    /// The person's vectors in a round of learning.
+    pub fn vectors(&mut self, round: Round, number: ModelNumber) -> Vec<Vector> {
+        let (residence, token) = (self.residence(), self.person.token);
+        // The model is about to hold other stays.
+        self.inferred = None;
+        let Month { ground, models, sightings, .. } = &mut *self.month;
+        let visited_district = |place: &stays::Place| {
+            let district = ground.district(ground.sector_of(place.antenna, place.position, token));
+            district
+                .filter(|district| residence.sector.is_none_or(|home| home.district != *district))
+        };
+        let phone = Phone { sightings, home: residence.home, token };
+        learning::vectors(round, &mut models[number.0].1, phone, &visited_district)
     }
 
     /// The person at the address, or else at the night home.
     pub fn housed(&mut self) -> Person {
-        let Month { ground, timeline, .. } = &*self.month;
+        let ground = &self.month.ground;
         let Some(district) =
             ground.district(ground.spot(vault::sectors::position(self.person.sector)))
         else {
             // Where nobody has an address, every table counts people at their night homes.
             let standing =
                 if ground.has_night_homes { Standing::AtAddress } else { Standing::AtNightHome };
-            return Person { sector: self.night_home(), standing, ..self.person };
+            let sector = self.residence().sector.map_or(vault::sectors::NONE, |home| home.position);
+            return Person { sector, standing, ..self.person };
         };
         // Where no mast is loaded, silence says nothing about a SIM.
-        let is_dormant = self.days.iter().all(|rows| rows.is_empty()) && timeline.serves(district);
+        let is_dormant = self.days.iter().all(|rows| rows.is_empty()) && ground.serves(district);
         Person {
             standing: if is_dormant { Standing::Dormant } else { Standing::AtAddress },
             ..self.person
         }
     }
 
-    /// The position of the night home's sector, or one beyond all sectors.
-    fn night_home(&mut self) -> u32 {
-        self.anchors().home.map_or(vault::sectors::NONE, |it| it.sector.position)
-    }
-
     /// The night home.
     pub fn home(&mut self) -> migration::Home {
-        migration::home(&self.anchors(), &self.month.ground)
-    }
-
-    /// The packed trips and the packed stays, from all spells or from the thinned half.
-    pub fn trips_and_stays(&mut self, is_thinned: bool) -> ([&[u64]; 2], Seen) {
-        let (anchors, seen) = self.infer(is_thinned);
-        self.month.find_stays(anchors);
-        self.month.find_trips(anchors);
-        ([&self.month.trips, &self.month.stays], seen)
+        migration::home(&self.residence(), &self.month.ground)
     }
 
     /// Appends the packed rows of a view; that of migration needs the packed homes of `earlier` months.
     pub fn append(&mut self, of: &Deriver, earlier: &[u64], rows: &mut Vec<u64>) {
-        let ground = &of.ground;
-        if of.form == RowForm::NightHome {
-            let day = ground.days.first().map_or(0, |day| day.number);
-            return rows.extend(night_home_row::of(self.person, self.housed(), day));
-        }
-        if of.is_of_journeys {
-            let is_abroad = |it: &StayRow| it.segment.country().is_some();
-            if of.view == View::Outbound && !self.days.iter().any(|day| day.iter().any(is_abroad)) {
-                return;
-            }
-            let segments = ground.days.iter().zip(self.days).flat_map(|(day, own)| {
-                own.iter().filter(|it| !it.is_thinned).map(|it| (*day, it.segment))
-            });
-            let tally = &mut self.month.tally;
-            return match of.view {
-                View::Inbound => {
-                    let spells = spells::of_days_seen(ground, self.days);
-                    journeys::inbound(segments, spells, (ground, self.person.token), tally, rows);
-                }
-                _ => journeys::outbound(segments, tally, rows),
-            };
-        }
-        let (anchors, seen) = self.infer(false);
+        let (ground, token) = (&of.ground, self.person.token);
         match of.view {
-            View::Present => self.month.find_habits(anchors),
-            View::Stay if of.form == RowForm::Footfall => self.month.find_habits(anchors),
-            View::Stay => self.month.find_stays(anchors),
-            View::Routine => self.month.find_trips(anchors),
-            _ => {}
-        }
-        let Month { timeline, tally, habits, stays, trips, .. } = &mut *self.month;
-        let life = rows::Life { pieces: &timeline.pieces, anchors, ground };
-        match of.view {
-            View::Present => {
-                let first = rows.len();
-                let hours = if let RowForm::AtHours(hours) = of.form { hours } else { EVERY_HOUR };
-                life.snapshots(habits, hours, rows);
-                if of.form == RowForm::AverageDay {
-                    let grid = HourGrid::of(&rows[first..], &timeline.seen_hours(ground));
-                    grid.impute_silent_hours(&mut rows[first..], self.person.token);
-                    grid.add_unseen_visitors(rows, first, self.person.token);
-                    present::join_days(rows, first);
-                }
+            _ if of.form == RowForm::NightHome => {
+                let day = ground.days.first().map_or(0, |day| day.number);
+                rows.extend(night_home_row::of(self.person, self.housed(), day));
             }
+            View::Inbound => {
+                journeys::inbound(self.days, (ground, token), &mut self.month.tally, rows);
+            }
+            View::Outbound => journeys::outbound(self.days, ground, &mut self.month.tally, rows),
             View::Migration => {
                 let earlier = earlier.iter().copied().map(EarlierHome::unpack);
-                rows.extend(migration::row(migration::home(&anchors, ground), earlier, ground));
+                rows.extend(migration::row(self.home(), earlier, ground));
             }
-            View::Stay if of.form == RowForm::Footfall => {
-                life.footfall(habits, rows);
+            _ => self.append_of_stays(of, rows),
+        }
+    }
+
+    fn append_of_stays(&mut self, of: &Deriver, rows: &mut Vec<u64>) {
+        let (anchors, ground, token) = (self.infer(of.model), &of.ground, self.person.token);
+        let Month { models, sightings, sectors, pieces, habits, tally, middles, .. } =
+            &mut *self.month;
+        let (learned, model) = &models[of.model.0];
+        let life = Life { month: model.month(), sectors, pieces, anchors, ground, token };
+        if habits.is_empty() && matches!(of.view, View::Present | View::Stay) {
+            life.find_habits(middles, learned.unseen_scale.visits, habits);
+        }
+        match (of.view, of.form) {
+            (View::Present, RowForm::AtHours(hours)) => life.snapshots(habits, hours, rows),
+            (View::Present, _) => {
+                let first = rows.len();
+                life.snapshots(habits, EVERY_HOUR, rows);
+                let grid = HourGrid::of(&rows[first..], &timeline::seen_hours(sightings, ground));
+                grid.impute_silent_hours(&mut rows[first..], token);
+                grid.add_unseen_visitors(rows, first, token);
+                present::join_days(rows, first);
             }
-            View::ZonePresence if of.form == RowForm::Footfall => {
-                life.in_zones(tally, |time, row| rows::Life::append_footfall(time, row, rows));
+            (View::Stay, RowForm::Footfall) => life.footfall(habits, rows),
+            (View::Stay, _) => life.stays(habits, middles, |row| rows.push(row.pack())),
+            (View::ZonePresence, RowForm::Footfall) => {
+                life.in_zones(tally, |time, row| Life::append_footfall(time, row, rows));
             }
-            View::Stay => rows.extend_from_slice(stays),
-            View::LocatedVisit => life.hours_of_stays(rows),
-            View::Pair => life.pairs(tally, rows),
-            View::Trip if of.form == RowForm::Kilometres => rows.extend(life.trips_in_kilometres()),
-            View::Trip => life.append_trips(rows),
-            View::ZonePresence => life.in_zones(tally, |_, row| rows.push(row.pack())),
-            View::Routine => rows.extend(life.routine(trips, seen.silence).map(DerivedRow::pack)),
+            (View::ZonePresence, _) => life.in_zones(tally, |_, row| rows.push(row.pack())),
+            (View::LocatedVisit, _) => life.hours_of_stays(rows),
+            (View::Pair, _) => life.pairs(tally, rows),
+            (View::Trip, RowForm::Kilometres) => life.append_trips(TripLength::Kilometres, rows),
+            (View::Trip, _) => life.append_trips(TripLength::Minutes, rows),
+            (View::Routine, _) => rows.extend(life.routine().map(DerivedRow::pack)),
             // The other views are not made of this month's stays alone.
             _ => {}
         }

@@ -5,8 +5,6 @@ use publication::dimension::{ATTRIBUTES, Dimension, Field};
 use reference::Gender;
 use vault::people::Attributes;
 
-use super::silence::Silence;
-
 /// The position of the first attribute after gender and age band.
 const FIRST_ADDED: usize = 2;
 
@@ -23,8 +21,6 @@ pub struct Person {
     pub added: [u8; ATTRIBUTES - FIRST_ADDED],
     /// Index of the home sector, or one beyond all sectors when none.
     pub sector: u32,
-    /// What the person's silences may hide; nothing where rows are not weighted.
-    pub silence: Silence,
     /// What the events say of the home, where a plan reads night homes.
     pub standing: Standing,
     /// Whether another stratum may have paid for the person earlier.
@@ -40,7 +36,6 @@ impl Person {
         age_band: 0,
         added: [0; _],
         sector: 0,
-        silence: Silence::NONE,
         standing: Standing::AtAddress,
         has_moved: false,
     };
@@ -53,7 +48,6 @@ impl Person {
             age_band,
             added,
             sector: known.sector,
-            silence: Silence::NONE,
             standing: Standing::AtAddress,
             has_moved: false,
         }

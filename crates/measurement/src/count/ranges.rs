@@ -14,7 +14,7 @@ use super::blocks::Files;
 use super::bound_and_count::{Whom, count};
 use super::scan::VaultFile;
 use super::settings::Settings;
-use super::{Counting, Effort, Sealed, add, in_time, only, sealed, stopped};
+use super::{Effort, Sealed, Stage, add, in_time, only, sealed, stopped};
 use error::Result;
 use planning::plan::PrivatePlan;
 use vault::instance::Instance;
@@ -42,10 +42,10 @@ struct Own {
 pub fn count_on(
     workers: &Workers<'_>,
     data: (&Instance, &Vault, &Snapshot),
-    (plan, counting): (&PrivatePlan, Counting),
+    (plan, stage): (&PrivatePlan, impl Into<Stage>),
     (key, limit): ([u8; 16], Option<Duration>),
 ) -> Result<Sealed> {
-    only(count_all_on(workers, data, &[(plan, counting, key)], &Effort::of(1, limit))?)
+    only(count_all_on(workers, data, &[(plan, stage.into(), key)], &Effort::of(1, limit))?)
 }
 
 /// Counts as [`super::count_all`] does, on the workers.
@@ -55,10 +55,10 @@ pub fn count_on(
 pub fn count_all_on(
     workers: &Workers<'_>,
     (instance, vault, snapshot): (&Instance, &Vault, &Snapshot),
-    plans: &[(&PrivatePlan, Counting, [u8; 16])],
+    plans: &[(&PrivatePlan, impl Into<Stage> + Clone, [u8; 16])],
     effort: &Effort<'_>,
 ) -> Result<Vec<Sealed>> {
-    let settings = Settings::of(plans.iter().map(|it| (it.0, it.1)), snapshot)?;
+    let settings = Settings::of(plans.iter().map(|it| (it.0, it.1.clone().into())), snapshot)?;
     let mut counters = settings.counters()?;
     let ranges = Ranges::of(instance, (vault, &workers.storage), snapshot.period)?;
     let rows = settings.sources.paths.iter().map(|it| ranges.of_table(it));

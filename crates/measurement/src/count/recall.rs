@@ -16,12 +16,10 @@ use super::blocks::{BATCH, Block, Rows};
 use super::derived_row::time;
 use super::scan::VaultFile;
 use super::settings::Settings;
-use super::silence::Silence;
 use super::sorted_rows::{RowCursor, column};
 use super::terms::Term;
 
-const COLUMNS: [(&str, DataType); 3] =
-    [("person", DataType::UInt32), ("row", DataType::UInt64), ("silence", DataType::UInt64)];
+const COLUMNS: [(&str, DataType); 2] = [("person", DataType::UInt32), ("row", DataType::UInt64)];
 
 /// 64 bytes for a person and day: several times what a table takes.
 pub const BYTES_MAX: u64 = 64;
@@ -86,11 +84,10 @@ impl Use<'_> {
     ) -> Result<Recall<'file>> {
         let Self::Write(shelf) = self else {
             let mut readers = Vec::new();
-            for (files, (derivation, _)) in files.iter().zip(&settings.derived) {
+            for files in files {
                 let scans = files.iter().map(|it| it.scan(&COLUMNS.map(|it| it.0), range, BATCH));
                 let days = scans.map(|it| it.map(RowCursor::new)).collect::<Result<_>>()?;
-                let has_silences = !derivation.is_of_whole_month();
-                readers.push(Reader { days, has_silences, rows: Vec::new() });
+                readers.push(Reader { days, rows: Vec::new() });
             }
             return Ok(Recall::Reading(readers));
         };
@@ -112,18 +109,16 @@ pub enum Recall<'file> {
 
 pub struct Reader<'file> {
     days: Vec<RowCursor<'file>>,
-    /// Whether its rows needed the inference of silences. Night homes are found without it.
-    has_silences: bool,
     /// Room for the rows of a block, each with the position of its person.
     rows: Vec<(usize, u64)>,
 }
 
 impl Reader<'_> {
-    /// Replaces `list` by the rows of a block, and notes among its `silences` that of each person with a row.
+    /// Replaces `list` by the rows of a block.
     ///
     /// # Errors
     /// `F04` when a table is damaged.
-    pub fn read(&mut self, block: &Block, list: &mut Rows, silences: &mut [Silence]) -> Result<()> {
+    pub fn read(&mut self, block: &Block, list: &mut Rows) -> Result<()> {
         let (people, all) = (block.people.len(), &mut self.rows);
         let end = block.first.saturating_add(people.try_into().unwrap_or(u32::MAX));
         all.clear();
@@ -131,13 +126,9 @@ impl Reader<'_> {
             day.take(&(block.first..end), |batch, own| {
                 let persons = column::<UInt32Type>(batch, "person")?;
                 let rows = column::<UInt64Type>(batch, "row")?;
-                let packed = column::<UInt64Type>(batch, "silence")?;
                 for row in own {
                     let at = usize::try_from(persons[row] - block.first).unwrap_or_default();
                     all.push((at, rows[row]));
-                    if self.has_silences {
-                        silences[at] = Silence::unpack(packed[row]);
-                    }
                 }
                 Ok(())
             })?;
@@ -152,23 +143,19 @@ pub struct Writer(Vec<(usize, TableWriter)>);
 
 impl Writer {
     /// Appends the rows of a block.
-    pub fn write(&mut self, block: &Block, list: &Rows, silences: &[Silence]) {
-        let mut days: [(Vec<u32>, Vec<u64>, Vec<u64>); 32] = Default::default();
-        for (at, (person, silence)) in (block.first..).zip(silences).enumerate() {
+    pub fn write(&mut self, block: &Block, list: &Rows) {
+        let mut days: [(Vec<u32>, Vec<u64>); 32] = Default::default();
+        for (person, at) in (block.first..).zip(0..block.people.len()) {
             for &row in list.of(at) {
                 let day = &mut days[time(row).0];
                 day.0.push(person);
                 day.1.push(row);
-                day.2.push(silence.pack());
             }
         }
         self.0.retain_mut(|(day, table)| {
-            let (persons, rows, silences) = std::mem::take(&mut days[*day]);
-            let columns: Vec<ArrayRef> = vec![
-                Arc::new(UInt32Array::from(persons)),
-                Arc::new(UInt64Array::from(rows)),
-                Arc::new(UInt64Array::from(silences)),
-            ];
+            let (persons, rows) = std::mem::take(&mut days[*day]);
+            let columns: Vec<ArrayRef> =
+                vec![Arc::new(UInt32Array::from(persons)), Arc::new(UInt64Array::from(rows))];
             table.write(columns).is_ok()
         });
     }

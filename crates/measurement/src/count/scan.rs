@@ -56,6 +56,11 @@ impl VaultFile {
         all.filter(|it| self.footer.schema().column_with_name(it).is_some()).collect()
     }
 
+    /// The columns of sightings that it has: a day of an earlier format has no antennas.
+    pub fn columns_of_sightings(&self) -> Vec<&'static str> {
+        vault::sighting::columns_to_scan(self.footer.schema())
+    }
+
     /// The `columns` of the row groups that can hold people of `range`, in batches of so many `rows`.
     ///
     /// # Errors

@@ -10,7 +10,6 @@ use super::blocks::{Rows, Sources, shared};
 use super::counters::Counters;
 use super::crossing::Crossing;
 use super::crowd_cells::CrowdCells;
-use super::headcount::Headcount;
 use super::inputs;
 use super::joint::Joint;
 use super::list_cells::ListCells;
@@ -19,31 +18,11 @@ use super::night_home_row;
 use super::person::Person;
 use super::row_map::in_detail;
 use super::sorted_rows::RowKind;
+use super::stage::Stage;
 use super::tally::TallySpec;
-use super::weighting::Constants;
 use error::Result;
 use planning::plan::PrivatePlan;
 use vault::Snapshot;
-
-/// What is counted of the people of a plan.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Counting {
-    /// Its cells, with these constants for the weights of stays and trips.
-    Cells(Constants),
-    /// What its calibration needs.
-    Thinning,
-}
-
-impl Counting {
-    /// Whether the cells of `plan` depend on the constants.
-    #[must_use]
-    pub fn needs_constants(plan: &PrivatePlan) -> bool {
-        let reads_weights =
-            |family| Headcount::of(plan, family).is_none_or(|it| it == Headcount::ByLength);
-        plan.view.is_weighted()
-            && plan.marginals().any(|(family, table)| table.has_amounts() && reads_weights(family))
-    }
-}
 
 /// The counts of a pass, and the rows that they share.
 #[derive(Default, Serialize, Deserialize)]
@@ -66,7 +45,7 @@ pub struct Count {
     pub cohorts: Vec<(Feed, bool)>,
     /// The rows that are counted.
     pub own: Feed,
-    pub counting: Counting,
+    pub stage: Stage,
 }
 
 /// The rows of a view, as one plan sees them.
@@ -117,7 +96,7 @@ impl Settings {
     /// # Errors
     /// `P03` when a plan asks for what its view does not have; `F10` when the masts cannot be read.
     pub fn of<'plan>(
-        plans: impl IntoIterator<Item = (&'plan PrivatePlan, Counting)>,
+        plans: impl IntoIterator<Item = (&'plan PrivatePlan, Stage)>,
         snapshot: &Snapshot,
     ) -> Result<Self> {
         Self::default().with(plans, snapshot)
@@ -128,24 +107,23 @@ impl Settings {
     /// # Errors
     /// As [`Self::of`].
     pub fn recalling<'plan>(
-        plans: impl IntoIterator<Item = (&'plan PrivatePlan, Counting)>,
+        plans: impl IntoIterator<Item = (&'plan PrivatePlan, Stage)>,
         snapshot: &Snapshot,
     ) -> Result<Self> {
         Self { is_recalled: true, ..Self::default() }.with(plans, snapshot)
     }
 
-    /// Those of a pass that derives what most questions read, and counts nothing: stays, trips, the vectors of a
-    /// calibration, and the night homes of a month without addresses.
+    /// Those of a pass that derives what most questions read at a stage, and counts nothing: stays, trips, and the night
+    /// homes of a month without addresses.
     ///
     /// # Errors
     /// `F10` when the masts cannot be read.
-    pub fn deriving(snapshot: &Snapshot) -> Result<Self> {
+    pub fn deriving(snapshot: &Snapshot, stage: &Stage) -> Result<Self> {
         let mut sources = Sources::default();
         sources.add(&inputs::of_stays(snapshot, false), &super::withheld::WithheldTables::new());
-        let derivations = Derivation::of_stays_and_trips()
+        let derivations = Derivation::of_stays_and_trips(stage)
             .into_iter()
-            .chain(snapshot.has_night_homes().then(Derivation::of_night_homes))
-            .chain([Derivation::of_thinning()]);
+            .chain(snapshot.has_night_homes().then(Derivation::of_night_homes));
         let derived = derivations.map(|derivation| (derivation, None)).collect();
         Ok(Self {
             sources,
@@ -157,27 +135,30 @@ impl Settings {
 
     fn with<'plan>(
         mut self,
-        plans: impl IntoIterator<Item = (&'plan PrivatePlan, Counting)>,
+        plans: impl IntoIterator<Item = (&'plan PrivatePlan, Stage)>,
         snapshot: &Snapshot,
     ) -> Result<Self> {
-        for (plan, counting) in plans {
+        for (plan, stage) in plans {
             let mut cohorts = Vec::new();
             // A calibration is of all rows of the people who pay.
-            if counting != Counting::Thinning {
+            if !stage.is_of_learning() {
                 for (own, it) in plan.passes().iter().zip(&plan.selection().cohorts) {
-                    let feed = self.feed(own, snapshot, counting)?;
+                    let feed = self.feed(own, snapshot, &stage)?;
                     cohorts.push((Feed { total: amounts::total_of(it), ..feed }, it.negated));
                 }
             }
-            let own = self.feed(plan, snapshot, counting)?;
-            self.counts.push(Count { cohorts, own, counting });
+            let own = self.feed(plan, snapshot, &stage)?;
+            self.counts.push(Count { cohorts, own, stage });
         }
         Ok(self)
     }
 
-    /// Whether it derives any rows, and only such as are worth keeping.
+    /// Whether it counts cells alone, and derives some rows and only such as are worth keeping.
     pub fn is_kept(&self) -> bool {
-        !self.derived.is_empty() && self.derived.iter().all(|(derivation, _)| derivation.is_kept())
+        let is_of_cells = self.counts.iter().all(|count| !count.stage.is_of_learning());
+        is_of_cells
+            && !self.derived.is_empty()
+            && self.derived.iter().all(|(derivation, _)| derivation.is_kept())
     }
 
     /// The counters of each count, at zero.
@@ -185,14 +166,19 @@ impl Settings {
     /// # Errors
     /// As [`TallySpec::counters`].
     pub fn counters(&self) -> Result<Vec<Counters>> {
-        let zero = |it: &Count| match it.counting {
-            Counting::Cells(_) => it.own.spec.counters(),
-            Counting::Thinning => Ok(super::thinning::counters()),
+        let zero = |count: &Count| match count.stage.round {
+            None => count.own.spec.counters(),
+            Some(round) => Ok(super::learning::counters(round, self.masts())),
         };
         self.counts.iter().map(zero).collect()
     }
 
-    fn feed(&mut self, plan: &PrivatePlan, snapshot: &Snapshot, how: Counting) -> Result<Feed> {
+    /// The masts of the month, if it reads stays.
+    pub fn masts(&self) -> usize {
+        self.ground.as_ref().map_or(0, |ground| ground.masts())
+    }
+
+    fn feed(&mut self, plan: &PrivatePlan, snapshot: &Snapshot, stage: &Stage) -> Result<Feed> {
         let (view, days) = (plan.view, snapshot.days(plan.view));
         let (mut spec, mut derived) = (TallySpec::of(plan)?, None);
         let mut inputs = inputs::of(plan, snapshot)?;
@@ -203,13 +189,10 @@ impl Settings {
         if (view.is_of_stays() || night_homes.is_some()) && self.ground.is_none() {
             self.ground = Some(Arc::new(Ground::of(snapshot)?));
         }
-        if let Counting::Cells(constants) = how {
-            let [working_days, free_days] = snapshot.days_of_each_kind(view);
-            spec = spec.weighted(view, constants).with_days(working_days + free_days, working_days);
-            let own = (Derivation::of(plan), (view == View::Migration).then_some(stored));
+        if !stage.is_of_learning() {
+            spec = spec.weighted(view, stage.learned.unseen_scale).with_days(days.len());
+            let own = (Derivation::of(plan, stage), (view == View::Migration).then_some(stored));
             derived = view.is_of_stays().then(|| shared(&mut self.derived, own));
-        } else if self.is_recalled {
-            derived = Some(shared(&mut self.derived, (Derivation::of_thinning(), None)));
         }
         let lists = ListCells::of(plan, &days);
         let reads_sites = view == View::StaySite || lists.is_some() || !in_detail(plan);

@@ -65,7 +65,8 @@ impl RowKind {
             Self::Activity { .. } => {
                 vec!["person", "district", "hour", "calls", "texts", "kilobytes"]
             }
-            Self::Stay => vec!["person", "start", "steps", "mast", "kind"],
+            // Its file says which columns a day has.
+            Self::Stay => Vec::new(),
             Self::EarlierHomes => homes::COLUMNS.map(|it| it.0).to_vec(),
         }
     }
@@ -116,7 +117,7 @@ impl RowKind {
                 let homes = homes.map(|it| EarlierHome::of(*it.0, *it.1).pack());
                 out.extend(people.zip(homes).map(|it| it.0 | it.1));
             }
-            Self::Stay => return Err(stopped(&"segments are not packed")),
+            Self::Stay => return Err(stopped(&"sightings are not packed")),
             Self::Detailed { weekend, day, is_of_web, columns } => {
                 let (none, before) = (Detail::default(), out.len());
                 let of_day = Detail { weekend, day, ..none }.pack();

@@ -20,6 +20,7 @@ use publication::customers::CustomerKind;
 use publication::dimension::Dimension;
 use publication::{Measure, View};
 use serde::{Deserialize, Serialize};
+use stays::{Learned, UnseenScale};
 use vault::visit::Records;
 
 use super::counters::{Counters, Counts, QualityCounts};
@@ -30,7 +31,7 @@ use super::person::Person;
 use super::pooled_cells::PooledCells;
 use super::row_map::{RowMap, minutes};
 use super::terms::Term;
-use super::weighting::{Constants, Weighting};
+use super::weighting::Weighting;
 
 /// Counters for one plan: serialisable, so that the same operator runs anywhere.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -85,7 +86,7 @@ impl TallySpec {
         let attributes = attributes.into_iter().map(|it| Term::listed(plan, it)).collect();
         let sites = plan.codes.list(Dimension::Site).positions().len();
         let regions = Term::by(plan, &[Dimension::Region])?;
-        let weighting = Weighting::of(plan.view, Constants::PRIOR);
+        let weighting = Weighting::of(plan.view, Learned::default().unseen_scale);
         let districts = plan
             .properties()
             .is_base_of_weights
@@ -94,21 +95,19 @@ impl TallySpec {
         Ok(Self { people, attributes, sites, regions, districts, families, weighting })
     }
 
-    /// The same, with other constants for the weights of its view.
+    /// The same, with the scales that were measured for the weights of its view.
     #[must_use]
-    pub fn weighted(self, view: View, constants: Constants) -> Self {
-        Self { weighting: Weighting::of(view, constants), ..self }
+    pub fn weighted(self, view: View, scale: UnseenScale) -> Self {
+        Self { weighting: Weighting::of(view, scale), ..self }
     }
 
-    /// The same where so many days are loaded, and so many of them are working days.
+    /// The same where so many days are loaded.
     #[must_use]
-    pub fn with_days(mut self, loaded: u32, working: u32) -> Self {
+    pub fn with_days(mut self, loaded: usize) -> Self {
         for headcount in self.families.iter_mut().filter_map(|family| family.headcount.as_mut()) {
-            match headcount {
-                Headcount::Commuters { working_days } => *working_days = working,
-                // The different visitors of a single date are its footfall.
-                Headcount::OfMonth if loaded == 1 => *headcount = Headcount::OfDate,
-                _ => {}
+            // The different visitors of a single date are its footfall.
+            if *headcount == Headcount::OfMonth && loaded == 1 {
+                *headcount = Headcount::OfDate;
             }
         }
         self
@@ -132,8 +131,8 @@ impl TallySpec {
 
     /// A total over those rows of one person that are in a cell. Distinct values are cells of the cohort's only family.
     pub fn total(&self, total: PersonTotal, rows: &[u64]) -> u32 {
-        let passed =
-            rows.iter().filter_map(|row| Some((*row, self.families.first()?.rows.cell(*row)?)));
+        let seen = rows.iter().filter(|row| self.weighting.is_none_or(|it| it.is_seen(**row)));
+        let passed = seen.filter_map(|row| Some((*row, self.families.first()?.rows.cell(*row)?)));
         let found = match total {
             PersonTotal::Rows => passed.count().try_into(),
             PersonTotal::Minutes => {
@@ -267,9 +266,6 @@ impl Tally {
     fn settle(&mut self) {
         let Self { spec, waiting, room, .. } = self;
         let weighting = spec.weighting.as_ref();
-        if spec.families.iter().any(|it| !it.measures.is_empty()) {
-            weighting.inspect(|it| waiting.weigh(it));
-        }
         let mut tables = &mut self.counters.tables[..];
         let families = spec.families.iter().zip(&self.limits);
         for ((family, &limit), quality) in families.zip(&mut self.counters.quality) {

@@ -1,150 +1,153 @@
-//! A release in two steps under one charge: the weights of stays and trips are measured, and the plan is counted with them.
+//! A release in several steps under one charge: the model of stays learns from the network, and the plan is counted with it.
 //!
-//! Each constant moves from its prior as far as the measurement outweighs it: first all of trips and all of stays
-//! together, and then each by itself. Proof: ../release.md. Source: products §10.
+//! Each round of learning is counted with what the rounds before it have released. Its aggregates divide the price of the
+//! calibration among them. Proof: ../release.md. Source: products §10.
 
-use std::ops::Range;
+use std::sync::Arc;
 
-use error::Code;
+use error::{Code, Error, Result};
 use ledger::Receipt;
+use planning::plan::PrivatePlan;
 use privacy::{ClippedVector, Entropy, Rho};
 use publication::{Calibration, Density};
+use stays::Learned;
+use stays::learning::{Aggregate, NoisySum, Round};
 
 use super::{Released, drawn, no_randomness, not_counted, opened};
-use crate::count::thinning::{NORMS, Thinning, UNITS};
-use crate::count::weighting::{GROUPS, TRIP_GROUPS};
-use crate::count::{Constants, Sealed};
-use error::{Error, Result};
-use planning::plan::PrivatePlan;
-use vault::stay::SPELLS_MAX;
+use crate::count::learning::{self, NORM};
+use crate::count::{Constants, Sealed, Stage};
 
-/// How far the constants of a network are expected to lie from the prior, as a share: all together, and each beside that.
-const SPREAD: [f64; 2] = [0.18, 0.25];
-
-/// The variance of a loss among people, for each row a day that weights put back.
-const SCATTER: f64 = 0.5;
-
-/// Density is told from this many standard deviations of people on; below, its ratios are mostly noise.
-const TOLD_FROM: f64 = 20.0;
-
-/// Opens `plan` with its receipt, draws its calibration, and releases what `count` finds with those constants.
+/// Opens `plan` with its receipt, lets the model learn, and releases the cells that `count` then finds. Also returns the
+/// stage that they were counted with.
 ///
-/// `thinning` was counted on so many loaded `days`. Where `count` has nothing, there is no answer. Guarantee: as
-/// [`super::release`]; the calibration is part of the plan's cost.
+/// `first` is the count of [`Stage::first_round`] on so many loaded `days`. Where `count` has nothing, there is no answer.
+/// Guarantee: as [`super::release`]; the learning is part of the plan's cost.
+///
+/// # Errors
+/// As [`super::release`], or what `count` says; the charge stays in both cases.
+#[doc(hidden)]
+pub fn release_after_learning(
+    plan: PrivatePlan,
+    (first, days): (Sealed, usize),
+    receipt: Receipt,
+    mut count: impl FnMut(Stage) -> Result<Option<Sealed>>,
+    entropy: &mut dyn Entropy,
+) -> Result<(Released, Stage)> {
+    let charge = opened(&plan, receipt)?;
+    let rho = plan.calibration_rho().ok_or_else(not_of_plan)?;
+    let (mut learned, mut sealed) = (Learned::default(), first);
+    for (position, round) in Round::ALL.into_iter().enumerate() {
+        let sums = learning::sums(round, &sealed.into_counters()).ok_or_else(not_of_plan)?;
+        for (aggregate, exact) in round.aggregates().iter().zip(sums) {
+            if let Some(noisy) = with_noise(&exact, price_of(*aggregate, rho), entropy)? {
+                learned.update(*aggregate, &noisy, plan.floor.people());
+            }
+        }
+        let round = Round::ALL.get(position + 1).copied();
+        let Some(next) = count(Stage { learned: Arc::new(learned.clone()), round })? else {
+            return Ok((not_counted(plan, charge)?, Stage::default()));
+        };
+        sealed = next;
+    }
+    let mut released = drawn(plan.after_calibration(), sealed, charge, entropy)?;
+    // The manifest has the prices that were paid.
+    let tables = released.plan.families.iter_mut().flat_map(|it| &mut it.marginals);
+    tables.zip(plan.marginals()).for_each(|(own, paid)| own.sums.clone_from(&paid.1.sums));
+    // The people of a published cell are among those who were summed. Without one, nothing is said of them.
+    if released.tables.iter().all(|table| table.cells.is_empty()) {
+        return Ok((released, Stage::default()));
+    }
+    released.calibration = Some(summary(&plan, &learned, (rho, days)));
+    Ok((released, Stage { learned: Arc::new(learned), round: None }))
+}
+
+/// Releases what `count` finds with the prior of the model, which cannot learn in one further count. Nothing is drawn
+/// of the first.
 ///
 /// # Errors
 /// As [`super::release`], or what `count` says; the charge stays in both cases.
 pub fn release_calibrated(
     plan: PrivatePlan,
-    (thinning, days): (Sealed, usize),
+    _first: (Sealed, usize),
     receipt: Receipt,
     count: impl FnOnce(Constants) -> Result<Option<Sealed>>,
     entropy: &mut dyn Entropy,
 ) -> Result<Released> {
     let charge = opened(&plan, receipt)?;
-    let calibration = measure(&plan, (thinning, days), entropy)?;
-    let Some(sealed) = count(Constants::of(&calibration))? else {
-        return not_counted(plan, charge);
-    };
-    let mut released = drawn(plan.after_calibration(), sealed, charge, entropy)?;
-    // The manifest has the prices that were paid.
-    let tables = released.plan.families.iter_mut().flat_map(|it| &mut it.marginals);
-    tables.zip(plan.marginals()).for_each(|(own, paid)| own.sums.clone_from(&paid.1.sums));
-    // The people of a published cell are among those who were summed.
-    let has_quorum = released.tables.iter().any(|it| !it.cells.is_empty());
-    released.calibration = has_quorum.then_some(calibration);
-    Ok(released)
+    match count(Constants::PRIOR)? {
+        Some(sealed) => drawn(plan, sealed, charge, entropy),
+        None => not_counted(plan, charge),
+    }
 }
 
-fn measure(
-    plan: &PrivatePlan,
-    (sealed, days): (Sealed, usize),
-    entropy: &mut dyn Entropy,
-) -> Result<Calibration> {
-    let fault = || Error::fault(Code::F03, "the counts are not the calibration of the plan");
-    let exact = Thinning::of(&sealed.into_counters()).ok_or_else(fault)?;
-    let rho = plan.calibration_rho().ok_or_else(fault)?;
-    let mut draw = |sums: &[i64], norm: u32, nano: u64| {
-        let mechanism = Rho::from_nano(nano).and_then(|it| ClippedVector::new(norm, it));
-        let mechanism = mechanism.map_err(|cause| Error::fault_from(Code::F03, cause))?;
-        let noisy = mechanism.release(sums, entropy).map_err(no_randomness)?;
-        let noisy: Vec<f64> = noisy.into_iter().map(rows).collect();
-        Ok::<_, Error>((noisy, mechanism.sigma() / f64::from(UNITS)))
+/// The billionths of ρ that an aggregate gets of a calibration's price.
+fn price_of(aggregate: Aggregate, rho: Rho) -> u64 {
+    rho.nano() / 100 * aggregate.percent()
+}
+
+/// An exact sum with the noise that a price buys; none if that is nothing.
+fn with_noise(exact: &[i64], nano: u64, entropy: &mut dyn Entropy) -> Result<Option<NoisySum>> {
+    let Ok(mechanism) = Rho::from_nano(nano).and_then(|rho| ClippedVector::new(NORM, rho)) else {
+        return Ok(None);
     };
-    let of_density = rho.nano() / 4;
-    let (losses, noise) = draw(&exact.losses, NORMS[0], rho.nano() - of_density)?;
-    let (density, sigma) = draw(&exact.density, NORMS[1], of_density)?;
-    let (scale, mut trips) = fitted(&losses, noise, 0..TRIP_GROUPS);
-    // A night trip is found by a habit over all days, so what half of the spells lose says little about its constant.
-    for night in [0, TRIP_GROUPS / 2] {
-        trips[night] = Constants::PRIOR.get(night);
-    }
-    Ok(Calibration {
+    let noisy = mechanism.release(exact, entropy).map_err(no_randomness)?;
+    #[expect(clippy::as_conversions, clippy::cast_precision_loss, reason = "released numbers")]
+    let values = noisy.into_iter().map(|units| in_norms(units as f64)).collect();
+    Ok(Some(NoisySum { values, sigma: in_norms(mechanism.sigma()) }))
+}
+
+#[expect(clippy::as_conversions, clippy::cast_possible_truncation, reason = "a released number")]
+fn in_norms(units: f64) -> f32 {
+    (units / f64::from(NORM)) as f32
+}
+
+/// What a manifest says of a calibration.
+fn summary(plan: &PrivatePlan, learned: &Learned, (rho, days): (Rho, usize)) -> Calibration {
+    let rounded = |value: f32, parts: f64| (f64::from(value) * parts).round() / parts;
+    Calibration {
         period: plan.period.to_string(),
         days,
         rho: rho.to_string(),
         of_everybody: !plan.filters.iter().any(|it| it.dimension.partitions_people()),
-        trips,
-        stays: fitted(&losses, noise, TRIP_GROUPS..GROUPS).1,
-        density: told(&density, sigma, scale),
-    })
+        trips: vec![rounded(learned.unseen_scale.trips, 100.0)],
+        stays: vec![rounded(learned.unseen_scale.visits, 100.0)],
+        density: learned.share_of_trips_unseen().map(|unseen| Density {
+            spells: rounded(learned.half_hours_by_day(), 10.0),
+            unseen: rounded(unseen, 100.0),
+        }),
+    }
 }
 
-#[expect(clippy::as_conversions, clippy::cast_precision_loss, reason = "a released number")]
-fn rows(units: i64) -> f64 {
-    units as f64 / f64::from(UNITS)
-}
-
-/// The common factor on the prior constants of some groups, and their constants.
-fn fitted(losses: &[f64], noise: f64, groups: Range<usize>) -> (f64, Vec<f64>) {
-    let (lost, put_back) = losses.split_at(GROUPS);
-    // The posterior mean of d, where lost = d · put back + error, and d is 0 ± spread.
-    let shrunk = |lost: f64, put_back: f64, draws: f64, spread: f64| {
-        let put_back = (put_back - noise * draws.sqrt()).max(0.0);
-        let variance = draws * noise.powi(2) + SCATTER * put_back;
-        lost * put_back / (put_back.powi(2) + variance / spread.powi(2))
-    };
-    let all = |of: &[f64]| of[groups.clone()].iter().sum::<f64>();
-    let draws = groups.clone().map(|_| 1.0).sum();
-    let common = shrunk(all(lost), all(put_back), draws, SPREAD[0]);
-    let constant = |at: usize| {
-        let own = shrunk(lost[at] - common * put_back[at], put_back[at], 1.0, SPREAD[1]);
-        Constants::nearest(Constants::PRIOR.get(at) * (1.0 + common + own))
-    };
-    (1.0 + common, groups.clone().map(constant).collect())
-}
-
-/// How well people were seen, if they are enough to tell.
-fn told(density: &[f64], sigma: f64, scale: f64) -> Option<Density> {
-    let &[people, spells, found, added] = density else { return None };
-    let added = (added * scale).max(0.0);
-    (people > TOLD_FROM * sigma && found > 0.0).then(|| Density {
-        spells: ((spells / people).clamp(0.0, 1.0) * f64::from(SPELLS_MAX) * 10.0).round() / 10.0,
-        unseen: (100.0 * added / (found + added)).round() / 100.0,
-    })
+fn not_of_plan() -> Error {
+    Error::fault(Code::F03, "the counts are not the calibration of the plan")
 }
 
 #[cfg(test)]
 mod tests {
+    use privacy::SeededEntropy;
+
     use super::*;
 
-    /// The constants of trips over their priors, where each group loses so much more than `put_back`.
-    fn factors(more: [f64; TRIP_GROUPS], put_back: f64, noise: f64) -> Vec<f64> {
-        let mut losses = [put_back; 2 * GROUPS];
-        losses.iter_mut().zip(more).for_each(|(lost, more)| *lost *= more);
-        let constants = fitted(&losses, noise, 0..TRIP_GROUPS).1.into_iter().enumerate();
-        constants.map(|(at, it)| it / Constants::PRIOR.get(at)).collect()
+    #[test]
+    fn all_aggregates_together_cost_no_more_than_the_calibration() {
+        for nano in [4, 99, 100, 12_345, 5_000_000] {
+            let rho = Rho::from_nano(nano).unwrap();
+            let aggregates = Round::ALL.iter().flat_map(|round| round.aggregates());
+            let spent: u64 = aggregates.map(|aggregate| price_of(*aggregate, rho)).sum();
+            assert_eq!(spent, nano - nano % 100);
+        }
     }
 
     #[test]
-    fn many_people_decide_the_constants_and_few_leave_the_prior() {
-        let more = [0.5, 0.5, 0.5, 0.5, 0.5, -0.2, -0.2, 0.0, 0.0, 1.0];
-        let of_many = factors(more, 1e6, 200.0);
-        assert!(of_many.iter().zip(more).all(|it| (it.0 - 1.0 - it.1).abs() < 0.01), "{of_many:?}");
-        assert!(factors(more, 20.0, 200.0).iter().all(|it| (it - 1.0).abs() < 0.01));
+    fn a_sum_has_the_noise_of_its_price_and_none_is_released_for_nothing() {
+        let mut entropy = SeededEntropy::new(3);
+        // ρ = 0.005 buys a variance of 1 / 2ρ = 100 norms².
+        let noisy = with_noise(&[7 * 4_096; 2_000], 5_000_000, &mut entropy).unwrap().unwrap();
+        let variance = noisy.values.iter().map(|value| (value - 7.0).powi(2)).sum::<f32>() / 2e3;
         assert!(
-            factors([-9.0; TRIP_GROUPS], 1e6, 1.0).iter().all(|it| *it <= 0.0),
-            "none below zero"
+            (90.0..110.0).contains(&variance) && (noisy.sigma - 10.0).abs() < 0.01,
+            "{variance}"
         );
+        assert!(with_noise(&[7], 0, &mut entropy).unwrap().is_none());
     }
 }

@@ -219,8 +219,13 @@ fn a_prepared_month_calibrates_and_weighs_as_its_stays_do_without_later_objector
     let (key, effort) = (BoundingKey::from_bytes([1; 16]), Effort::of(1, None));
     let vault = Vault::open(&operator.instance).unwrap();
     let shelf = Shelf::of(&vault, october(), "test").unwrap().unwrap();
-    measurement::count::prepare(&shelf, &vault.snapshot(october()).unwrap(), 1, &|_| Ok(()))
-        .unwrap();
+    measurement::count::prepare(
+        &shelf,
+        (&vault.snapshot(october()).unwrap(), &measurement::count::Stage::default()),
+        1,
+        &|_| Ok(()),
+    )
+    .unwrap();
     let ids: Vec<String> = (0..500).map(|it| format!("silent-{it:06}")).collect();
     leave_out(&operator.instance, &ids.join("\n"), Request::Object, &SystemClock).unwrap();
     let snapshot = Vault::open(&operator.instance).unwrap().snapshot(october()).unwrap();

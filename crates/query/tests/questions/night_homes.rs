@@ -88,7 +88,7 @@ fn a_prepared_month_without_addresses_answers_about_homes_from_the_shelf() {
     let (snapshot, shelf) = october(&operator);
     let snapshot = Snapshot { homes: format!("nights-{}", snapshot.homes), ..snapshot };
     assert!(snapshot.has_night_homes());
-    prepare(&shelf, &snapshot, 1, &|_| Ok(())).unwrap();
+    prepare(&shelf, (&snapshot, &measurement::count::Stage::default()), 1, &|_| Ok(())).unwrap();
     // The homes are filed under the 5th, and the questions are about other days.
     for rest in ["AND s.area = 'PE'", "AND s.area = 'SG'", "GROUP BY s.area"] {
         let sql = format!(

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use error::{Code, Error, Result, io_error};
 use ledger::disk::Disk;
 use ledger::{Charge, ChargeId, ChargeRequest, History};
-use measurement::count::{Counting, Sealed};
+use measurement::count::{Sealed, Stage};
 use planning::plan::PrivatePlan;
 use privacy::Budget;
 use publication::grid::Grid;
@@ -145,7 +145,7 @@ impl Executor<'_> {
         &mut self,
         plan: PrivatePlan,
         members: Vec<Member>,
-        mut count: impl FnMut(&PrivatePlan, Counting) -> Result<Option<Sealed>>,
+        mut count: impl FnMut(&PrivatePlan, Stage) -> Result<Option<Sealed>>,
     ) -> Result<()> {
         plan.check()?;
         let requests: Vec<ChargeRequest> =
@@ -165,7 +165,7 @@ impl Executor<'_> {
         let reservation = reserve(&*disk, &rounds, space)?;
         let now = minute(self.clock).to_string();
         let sealed =
-            count(plan.coarse_totals().as_ref().unwrap_or(&plan), self.calibrated.first())?;
+            count(plan.coarse_totals().as_ref().unwrap_or(&plan), self.calibrated.stage())?;
         if let Some(rules) = rules {
             self.ledger.adopt(rules, &now).map_err(|cause| ledger_error(&cause))?;
         }

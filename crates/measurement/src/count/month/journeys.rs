@@ -1,6 +1,6 @@
 //! Journeys across the border: those of visitors from abroad, and those of customers abroad.
 //!
-//! (1) A journey ends after a long silence, and with a segment at home or outside the geography. (2) It has a night for each
+//! (1) A journey ends after a long silence, and with a sighting at home or outside the geography. (2) It has a night for each
 //! 04:00 within it, whether or not the phone was used then. (3) A journey without a night is an excursion if 3 hours are
 //! spent at one place, and otherwise a transit, which has no row. (4) All its nights count at its main destination.
 //! Proof: ../tally.md. Source: products §10; Eurostat multimno, tourism.
@@ -10,9 +10,10 @@ use std::cmp::Reverse;
 use publication::dimension::{Dimension, Role};
 use reference::coin;
 
-use super::{Day, Ground, Spot};
+use super::{Day, Days, Ground, Spot};
 use crate::count::derived_row::DerivedRow;
-use vault::stay::{DAYTIME, HOUR_STEPS, STEP_MINUTES, Segment};
+use vault::sighting::Sighting;
+use vault::stay::{DAYTIME, HOUR_STEPS, STEP_MINUTES};
 
 const DAY_STEPS: u16 = 24 * HOUR_STEPS;
 
@@ -25,15 +26,16 @@ const EXCURSION_STEPS_MIN: u16 = 3 * HOUR_STEPS;
 /// Three days: the longest silence within a journey. Roaming is dear, and a phone abroad changes between networks.
 const SILENCE_STEPS_MAX: u16 = 3 * DAY_STEPS;
 
-/// A phone with so many spells a day is not silent for a night and five hours of daytime: its owner slept across the border.
-const BUSY_SPELLS: f64 = 12.0;
+/// A phone that is used in so many half-hours a day is not silent for a night and five hours of daytime: its owner slept
+/// across the border.
+const BUSY_HALF_HOURS: u32 = 12;
 const BUSY_SILENCE_STEPS_MAX: usize = 60;
 
 /// The shortest journey that has a night, of a visitor and of a customer abroad.
 const INBOUND_NIGHT_STEPS: u16 = 300 / STEP_MINUTES;
 const OUTBOUND_NIGHT_STEPS: u16 = 200 / STEP_MINUTES;
 
-/// A segment in steps since the month began, by the clock.
+/// A sighting in steps since the month began, by the clock.
 #[derive(Clone, Copy)]
 struct Span {
     start: u16,
@@ -44,16 +46,16 @@ struct Span {
 }
 
 impl Span {
-    fn new(day: Day, segment: Segment, place: Option<u16>) -> Self {
+    fn new(day: Day, sighting: &Sighting, place: Option<u16>) -> Self {
         let by_clock = |step: u16| {
             let hour = day.local.hour(step);
             let within = step.saturating_sub(day.local.span(hour..hour).start).min(HOUR_STEPS);
             u16::from(day.number) * DAY_STEPS + u16::from(hour) * HOUR_STEPS + within
         };
         Self {
-            start: by_clock(segment.start),
-            end: by_clock(segment.end()),
-            mast: segment.mast,
+            start: by_clock(sighting.first),
+            end: by_clock(sighting.last + 1),
+            mast: sighting.mast,
             place,
         }
     }
@@ -106,22 +108,41 @@ fn unseen_nights(journey: &[Span], ground: &Ground, token: u32) -> u16 {
     first.checked_sub(1).into_iter().chain([last + 1]).filter(is_hidden).map(|_| 1).sum()
 }
 
-/// Appends a packed row for each journey of a visitor with so many `spells` on a day here, with its main sector; its
-/// country is left at zero.
+/// A person's sightings, each with its day.
+fn with_days<'all>(
+    days: Days<'all>,
+    ground: &'all Ground,
+) -> impl Iterator<Item = (Day, &'all Sighting)> {
+    ground.days.iter().zip(days).flat_map(|(day, sightings)| sightings.iter().map(|it| (*day, it)))
+}
+
+/// Whether a phone is busy on the days on which it is seen.
+fn is_busy(days: Days<'_>) -> bool {
+    let (mut days_seen, mut half_hours) = (0, 0);
+    for sightings in days.iter().filter(|sightings| !sightings.is_empty()) {
+        let bit = |step: u16| 1_u64 << (step / (HOUR_STEPS / 2)).min(62);
+        let used = sightings.iter().map(|it| (2 * bit(it.last)).saturating_sub(bit(it.first)));
+        half_hours += used.fold(0, |all, used| all | used).count_ones();
+        days_seen += 1;
+    }
+    half_hours >= BUSY_HALF_HOURS * days_seen
+}
+
+/// Appends a packed row for each journey of a visitor, with its main sector; its country is left at zero.
 pub(super) fn inbound(
-    segments: impl Iterator<Item = (Day, Segment)>,
-    spells: f64,
+    days: Days<'_>,
     (ground, token): (&Ground, u32),
     tally: &mut Vec<(u32, u32)>,
     rows: &mut Vec<u64>,
 ) {
-    let span = |(day, segment): (Day, Segment)| {
-        let sector = ground.drawn(segment.mast, token)?;
-        Some(Span::new(day, segment, (sector != Spot::NONE).then_some(sector.short)))
+    let span = |(day, sighting): (Day, &Sighting)| {
+        let sector = ground.sector_of_sighting(sighting, token)?;
+        Some(Span::new(day, sighting, (sector != Spot::NONE).then_some(sector.short)))
     };
-    let spans: Vec<Span> = segments.filter_map(span).collect();
+    let spans: Vec<Span> = with_days(days, ground).filter_map(span).collect();
+    let is_busy = is_busy(days);
     let goes_on = |last: &Span, next: &Span| {
-        last.goes_on_to(next) && !(spells >= BUSY_SPELLS && last.sleeps_long_before(next))
+        last.goes_on_to(next) && !(is_busy && last.sleeps_long_before(next))
     };
     for journey in spans.chunk_by(goes_on) {
         let nights = nights(journey, INBOUND_NIGHT_STEPS) + unseen_nights(journey, ground, token);
@@ -138,12 +159,16 @@ pub(super) fn inbound(
 
 /// Appends a packed row for each journey of a customer abroad, with its main country.
 pub(super) fn outbound(
-    segments: impl Iterator<Item = (Day, Segment)>,
+    days: Days<'_>,
+    ground: &Ground,
     tally: &mut Vec<(u32, u32)>,
     rows: &mut Vec<u64>,
 ) {
-    let spans: Vec<Span> =
-        segments.map(|(day, segment)| Span::new(day, segment, segment.country())).collect();
+    if with_days(days, ground).all(|(_, sighting)| sighting.country().is_none()) {
+        return;
+    }
+    let span = |(day, sighting): (Day, &Sighting)| Span::new(day, sighting, sighting.country());
+    let spans: Vec<Span> = with_days(days, ground).map(span).collect();
     for journey in
         spans.chunk_by(Span::goes_on_to).filter(|journey| length(journey) >= EXCURSION_STEPS_MIN)
     {

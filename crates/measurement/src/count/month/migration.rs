@@ -15,7 +15,7 @@ use publication::dimension::Role;
 use reference::Mast;
 
 use super::Ground;
-use super::anchors::Anchors;
+use super::anchors::Residence;
 use crate::count::derived_row::{DerivedRow, NO_SECTOR};
 use vault::homes::{EarlierHome, MONTHS, TILE_SECTORS};
 
@@ -27,14 +27,15 @@ pub type Home = [u16; TILE_SECTORS];
 
 const NO_HOME: Home = [NO_SECTOR; TILE_SECTORS];
 
-/// The home of the month that these anchors are of.
-pub(super) fn home(anchors: &Anchors, ground: &Ground) -> Home {
+/// The home of a month.
+pub(super) fn home(residence: &Residence, ground: &Ground) -> Home {
     let mut home = NO_HOME;
-    let Some(anchor) = anchors.firm_home() else { return home };
-    home[0] = anchor.sector.short;
-    if anchor.sector != anchors.address {
-        let mut shares: Vec<_> =
-            ground.network.mast(anchor.mast).into_iter().flat_map(Mast::sectors).collect();
+    let Some(sector) = residence.firm_sector() else { return home };
+    home[0] = sector.short;
+    if sector != residence.address {
+        let antenna = ground.antenna(residence.home.antenna);
+        let mast = antenna.and_then(|antenna| ground.network.mast(antenna.mast));
+        let mut shares: Vec<_> = mast.into_iter().flat_map(Mast::sectors).collect();
         shares.sort_by_key(|it| (Reverse(it.1), it.0));
         for short in shares.into_iter().map(|it| ground.spot(it.0).short) {
             if !home.contains(&short)

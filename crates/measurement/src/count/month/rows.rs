@@ -1,33 +1,23 @@
-//! The stays, trips and routine of one person, from the pieces of the month. Proof: ../tally.md. Source: products §10.
+//! The stays and the routine of one person, from the pieces of the month. Proof: ../tally.md. Source: products §10.
 
 use std::cell::LazyCell;
 
-use publication::dimension::bands::{DISTANCES, RINGS, ring};
+use publication::dimension::bands::{RINGS, ring};
 use publication::dimension::{Dimension as D, Role};
 use reference::Point;
+use vault::stay::STEP_MINUTES;
 
 use super::anchors::Anchors;
-use super::trip_rate::trips_a_day;
 use super::{Day, Ground, Piece, Spot};
 use crate::count::derived_row::{
-    DerivedRow, HOME_WORK, NO_HOUR, NO_SECTOR, PASSER, RESIDENT, VISITOR, WORKER,
+    DerivedRow, NO_HOUR, NO_SECTOR, PASSER, RESIDENT, VISITOR, WORKER,
 };
-use crate::count::layout::{TRACE_OF_STAY, TRACE_OF_TRIP, part};
-use crate::count::silence::{Silence, Trace};
-use vault::stay::{STEP_MINUTES, SegmentKind};
+use crate::count::layout::{UNSEEN_OF_ROUTINE, UNSEEN_OF_STAY, part};
 
 /// 30 minutes: two stays in one district with no longer a gap are one visit.
 pub(super) const VISIT_GAP_STEPS_MAX: u16 = 30 / STEP_MINUTES;
 
 const HALF_HOUR_STEPS: u16 = 30 / STEP_MINUTES;
-
-/// Further positions in the code list of `purpose`.
-const HOME_OTHER: u8 = 1;
-const OTHER: u8 = 2;
-
-/// Positions in the code lists of activities; [`OTHER`] is the third.
-const HOME: u8 = 0;
-const WORK: u8 = 1;
 
 /// The ring of somebody without a known home, which is on no list.
 const NO_RING: u8 = u8::MAX;
@@ -43,11 +33,10 @@ pub struct Habit {
     pub(super) segment: u8,
     /// The band of its distance from the home.
     ring: u8,
-    /// The days with a stay, as bits; and those of them at a regular place.
+    /// The days with a stay, as bits.
     days: u32,
-    regular_days: u32,
     /// The days that silences probably hid there.
-    missed_days: u32,
+    missed_days: f32,
 }
 
 impl Habit {
@@ -60,15 +49,22 @@ impl Habit {
     /// The row of a visit to its district.
     #[inline]
     fn row(self, visit: &Piece) -> DerivedRow {
+        // One visit stands for those of other people, and several for further ones of this person.
+        let missed_days = if self.days.is_power_of_two() { 0.0 } else { self.missed_days.round() };
         row_of_time(visit)
             .with(D::Segment, self.segment)
-            .banded(D::VisitFrequency, self.days.count_ones() + self.missed_days)
+            .banded(D::VisitFrequency, f64::from(self.days.count_ones()) + f64::from(missed_days))
             .with(D::HomeDistance, self.ring)
     }
 }
 
 /// What is known of one person's month.
 pub struct Life<'month> {
+    /// What the model has inferred.
+    pub(super) month: &'month stays::Month,
+    /// The sector of each of its places.
+    pub(super) sectors: &'month [Spot],
+    pub(super) token: u32,
     /// Ascending in time.
     pub(super) pieces: &'month [Piece],
     /// Home and work.
@@ -90,9 +86,7 @@ impl Life<'_> {
         }
         let address = LazyCell::new(|| self.address());
         let passes = self.pieces.iter().filter(|it| {
-            it.kind == SegmentKind::Move
-                && Habit::at(habits, it).is_none()
-                && self.segment(it) == VISITOR
+            it.is_pass() && Habit::at(habits, it).is_none() && self.segment(it) == VISITOR
         });
         for pass in Self::visits(passes) {
             let district = pass.sector.district;
@@ -147,39 +141,33 @@ impl Life<'_> {
         }
     }
 
-    /// Replaces `habits` by that of each district with a stay, ascending; districts have these `middles`.
-    pub(super) fn find_habits(&self, middles: &[Point], silence: Silence, habits: &mut Vec<Habit>) {
+    /// Replaces `habits` by that of each district with a stay, ascending; districts have these `middles`, and unseen stays
+    /// count with this `scale`.
+    pub(super) fn find_habits(&self, middles: &[Point], scale: f32, habits: &mut Vec<Habit>) {
         habits.clear();
         let address = self.address();
         for stay in self.all_stays() {
             let (district, segment) = (stay.sector.district, self.segment(stay));
-            let days = 1 << stay.day.number;
-            let regular_days = if stay.trace == Trace::Regular { days } else { 0 };
-            if let Some(known) = habits.iter_mut().find(|it| it.district == district) {
-                // Resident before worker before visitor.
-                *known = Habit {
-                    segment: known.segment.min(segment),
-                    days: known.days | days,
-                    regular_days: known.regular_days | regular_days,
-                    ..*known
-                };
-            } else {
+            let position = habits.iter().position(|habit| habit.district == district);
+            let position = position.unwrap_or_else(|| {
                 let ring = ring_of(address, middles.get(usize::from(district)));
-                habits.push(Habit { district, segment, ring, days, regular_days, missed_days: 0 });
+                habits.push(Habit { district, segment, ring, ..Habit::default() });
+                habits.len() - 1
+            });
+            let (habit, day) = (&mut habits[position], 1 << stay.day.number);
+            // Resident before worker before visitor.
+            habit.segment = habit.segment.min(segment);
+            if habit.days & day == 0 && segment != RESIDENT {
+                habit.missed_days += scale * stay.unseen;
             }
-        }
-        for habit in habits.iter_mut().filter(|habit| habit.segment != RESIDENT) {
-            habit.missed_days = silence.missed_beside(habit.regular_days.count_ones());
+            habit.days |= day;
         }
         habits.sort_unstable_by_key(|it| it.district);
     }
 
     fn address(&self) -> Option<Point> {
-        let home = if self.anchors.address == Spot::NONE {
-            self.anchors.home_sector()
-        } else {
-            self.anchors.address
-        };
+        let address = self.anchors.residence.address;
+        let home = if address == Spot::NONE { self.anchors.home_sector() } else { address };
         self.ground.sector(home).map(|it| Point::new(it.lat, it.lon))
     }
 
@@ -226,82 +214,32 @@ impl Life<'_> {
         }
     }
 
-    /// The trips: from the end of a stay to the start of the next, at another place.
-    pub fn trips(&self) -> impl Iterator<Item = DerivedRow> {
-        self.ways().filter_map(|(from, to)| self.trip(from, to))
-    }
-
-    /// Appends their packed rows; where a plan names zones, one for each zone at either end.
-    pub fn append_trips(&self, rows: &mut Vec<u64>) {
-        let zones = &self.ground.zones;
-        for (from, to) in self.ways() {
-            let Some(trip) = self.trip(from, to) else { continue };
-            for &origin in zones.at(0, &from.sector) {
-                let row =
-                    |&end: &u16| trip.at(Role::Origin, origin).at(Role::Destination, end).pack();
-                rows.extend(zones.at(1, &to.sector).iter().map(row));
-            }
-        }
-    }
-
-    /// The same rows, packed, which add the kilometres between their masts.
-    pub fn trips_in_kilometres(&self) -> impl Iterator<Item = u64> {
-        self.ways().filter_map(|(from, to)| {
-            let metres = self.ground.network.distance_m(from.mast, to.mast);
-            let reached = (0..u16::MAX).take_while(|it| 1e3 * f64::from(*it) - 500.0 <= metres);
-            Some(self.trip(from, to)?.adding(reached.last()?).pack())
-        })
-    }
-
-    /// The stays at both ends of each trip.
-    fn ways(&self) -> impl Iterator<Item = (&Piece, &Piece)> {
-        self.all_stays().zip(self.all_stays().skip(1)).filter(|it| it.1.is_arrival)
-    }
-
-    fn trip(&self, from: &Piece, to: &Piece) -> Option<DerivedRow> {
-        let (anchors, ground) = (&self.anchors, self.ground);
-        let distance = DISTANCES.of(ground.network.distance_m(from.mast, to.mast))?;
-        let is_home = [from, to].map(|it| anchors.is_home(it, ground));
-        let is_work = [from, to].map(|it| anchors.is_work(it, ground));
-        let purpose = match (is_home, is_work) {
-            ([true, _], [_, true]) | ([_, true], [true, _]) => HOME_WORK,
-            ([false, false], _) => OTHER,
-            _ => HOME_OTHER,
-        };
-        let activity = |end: usize| match (is_home[end], is_work[end]) {
-            (true, _) => HOME,
-            (_, true) => WORK,
-            _ => OTHER,
-        };
-        let row = row_on(from.day, from.day.local.hour(from.end))
-            .at(Role::Origin, from.sector)
-            .at(Role::Destination, to.sector)
-            .traced(to.trace_of_arrival, &TRACE_OF_TRIP)
-            .with(D::Purpose, purpose)
-            .with(D::DistanceBand, distance)
-            .with(D::OriginActivity, activity(0))
-            .with(D::DestinationActivity, activity(1));
-        Some(row.adding(from.gap_to(to)?.saturating_mul(STEP_MINUTES)))
-    }
-
-    /// The row of the month's attributes of somebody with these packed trips; none for a person without a stay.
-    pub fn routine(&self, trips: &[u64], silence: Silence) -> Option<DerivedRow> {
+    /// The row of the month's attributes; none for a person without a stay.
+    pub fn routine(&self) -> Option<DerivedRow> {
         self.all_stays().next()?;
         let days = |pieces: &mut dyn Iterator<Item = &Piece>| {
             f64::from(pieces.fold(0_u32, |all, it| all | 1 << it.day.number).count_ones())
         };
-        let away = days(&mut self.all_stays().filter(|it| !self.anchors.is_home(it, self.ground)));
-        let trips = trips_a_day(trips, days(&mut self.pieces.iter()), silence);
-        let weighted =
-            |it: &Piece| Some((self.ground.network.point(it.mast)?, f64::from(it.steps())));
+        let away = days(&mut self.all_stays().filter(|it| !it.is_at_home()));
+        let trips = f64::from(self.weighted_trips()) / days(&mut self.pieces.iter());
+        let point = |place: &stays::Place| place.mean.map(stays::Position::degrees);
+        let points: Vec<Option<Point>> = self
+            .month
+            .places
+            .iter()
+            .map(|place| point(place).map(|(lat, lon)| Point::new(lat, lon)))
+            .collect();
+        let weighted = |it: &Piece| Some((points[it.place]?, f64::from(it.steps())));
         let radius = Point::gyration_m(self.all_stays().filter_map(weighted));
+        let (residence, commute) = (self.anchors.residence, self.anchors.commutes_to());
         let row = DerivedRow::default()
-            .at(Role::NightHome, self.anchors.home.map_or(NO_SECTOR, |it| it.sector.short))
-            .at(Role::Workplace, self.anchors.commutes_to().map_or(NO_SECTOR, |it| it.sector.short))
+            .at(Role::NightHome, residence.sector.map_or(NO_SECTOR, |home| home.short))
+            .at(Role::Workplace, commute.map_or(NO_SECTOR, |work| work.sector.short))
+            .standing_for(commute.map_or(0.0, |work| work.workplace.unseen), &UNSEEN_OF_ROUTINE)
             .banded(D::DaysAway, away)
             .banded(D::TripsADay, trips.round())
             .banded(D::Radius, radius);
-        Some(row.with(D::HomeAgreement, self.anchors.agreement(self.ground)))
+        Some(row.with(D::HomeAgreement, residence.agreement(self.ground)))
     }
 
     fn all_stays(&self) -> impl Iterator<Item = &Piece> {
@@ -310,12 +248,11 @@ impl Life<'_> {
 
     /// What the district of a piece is to the person; a stay at the home or workplace counts as such in any district.
     fn segment(&self, piece: &Piece) -> u8 {
-        let (anchors, ground) = (&self.anchors, self.ground);
+        let anchors = &self.anchors;
         let is_in = |sector: Spot| sector.district == piece.sector.district;
-        if is_in(anchors.home_sector()) || anchors.is_home(piece, ground) {
+        if is_in(anchors.home_sector()) || piece.is_at_home() {
             RESIDENT
-        } else if anchors.work.is_some_and(|it| is_in(it.sector)) || anchors.is_work(piece, ground)
-        {
+        } else if anchors.work.is_some_and(|it| is_in(it.sector)) || anchors.is_work(piece.place) {
             WORKER
         } else {
             VISITOR
@@ -328,7 +265,7 @@ fn ring_of(address: Option<Point>, middle: Option<&Point>) -> u8 {
     address.zip(middle).and_then(|it| ring(it.0, *it.1)).unwrap_or(NO_RING)
 }
 
-fn row_on(day: Day, hour: u8) -> DerivedRow {
+pub(super) fn row_on(day: Day, hour: u8) -> DerivedRow {
     DerivedRow::default().with(D::Day, day.number).with(D::DayType, day.is_free).with(D::Hour, hour)
 }
 
@@ -343,7 +280,7 @@ pub(super) fn row_of_time(time: &Piece) -> DerivedRow {
     // Whoever was there when the day began did not arrive at midnight.
     let was_there = time.start == 0 && !time.is_arrival;
     let row = row_of(time, if was_there { NO_HOUR } else { time.day.local.hour(time.start) });
-    row.traced(time.trace, &TRACE_OF_STAY)
+    row.standing_for(time.unseen, &UNSEEN_OF_STAY)
         .adding(minutes)
         .banded(D::Dwell, minutes)
         .with(D::Night, time.is_at_night())

@@ -1,19 +1,14 @@
-//! Worked examples of months on a line of masts, 2 km apart: each is near its two neighbours, and has a district of its own.
+//! Worked examples of months on a line of masts, 2 km apart, each with a district of its own.
 
-mod away;
-mod echoes;
-mod estimates;
-mod silences;
-
+use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use publication::dimension::Dimension as D;
-use reference::{Mast, SectorShare};
+use reference::{Antennas, Geography, Mast, Network, SectorShare};
+use vault::stay::{ABROAD, LocalDay};
 
 use super::*;
 use crate::count::derived_row::{NO_HOUR, NO_SECTOR, time};
-use crate::count::layout::part;
-use crate::count::layout::{AMOUNT, TRACE_OF_STAY, TRACE_OF_TRIP, take};
-use vault::stay::Segment;
+use crate::count::layout::{AMOUNT, COPY_OF_TRIP, UNSEEN_OF_STAY, part, take};
 
 /// The sector of a mast.
 fn sector(mast: u16) -> u16 {
@@ -40,87 +35,65 @@ fn ground(days: impl Iterator<Item = i8>) -> Arc<Ground> {
         Day { number: u8::try_from(number - 1).unwrap(), is_free, local }
     };
     let network = Network::new((0..80).map(mast).collect());
-    Arc::new(Ground {
-        network: Arc::new(network),
-        geography: Arc::clone(Geography::built_in()),
-        days: days.map(day).collect(),
-        has_night_homes: false,
-        is_outside: Arc::default(),
-        zones: Zones::default(),
-    })
+    let antennas = Antennas::of_masts(&network);
+    Arc::new(Ground::new(
+        (network, antennas),
+        Arc::clone(Geography::built_in()),
+        days.map(day).collect(),
+    ))
 }
 
-/// A day as `7:00-8:30@3`; `>` marks a move, `?` an undetermined segment and `*` one in a country abroad.
-fn segments(day: &str) -> Vec<StayRow> {
+/// A day as `7:00-8:30@3`: the phone is seen at mast 3 in every step from 07:00 to 08:25. `*` marks a country abroad.
+fn sightings(day: &str) -> Vec<Sighting> {
     let step = |time: &str| {
         let (hour, minute) = time.split_once(':').unwrap();
         hour.parse::<u16>().unwrap() * 12 + minute.parse::<u16>().unwrap() / 5
     };
-    let segment = |text: &str| {
-        let kind = match &text[..1] {
-            ">" => SegmentKind::Move,
-            "?" => SegmentKind::Undetermined,
-            "*" => SegmentKind::Abroad,
-            _ => SegmentKind::Stay,
-        };
-        let parts: Vec<&str> = text.trim_start_matches(['>', '?', '*']).split(['-', '@']).collect();
-        let (start, end) = (step(parts[0]), step(parts[1]));
-        let abroad = if kind == SegmentKind::Abroad { vault::stay::ABROAD } else { 0 };
-        Segment {
-            person: 0,
-            start,
-            steps: end - start,
-            mast: parts[2].parse::<u32>().unwrap() | abroad,
-            kind,
-        }
+    let sighting = |text: &str| {
+        let parts: Vec<&str> = text.trim_start_matches('*').split(['-', '@']).collect();
+        let abroad = if text.starts_with('*') { ABROAD } else { 0 };
+        Sighting::new(
+            0,
+            step(parts[0]),
+            step(parts[1]) - 1,
+            parts[2].parse::<u32>().unwrap() | abroad,
+            0,
+        )
     };
-    let stored = |segment| StayRow { segment, is_thinned: false, spells: None };
-    day.split_whitespace().map(segment).map(stored).collect()
+    day.split_whitespace().map(sighting).collect()
 }
 
-/// The rows of a view without their traces, and how well the person was seen.
+/// Somebody with an address at a mast.
+fn living_at(mast: u16) -> Person {
+    Person { token: 7, sector: sector(mast).into(), ..Person::FIRST }
+}
+
+fn derivation(view: View, form: RowForm) -> Derivation {
+    Derivation { view, form, zones: Zones::default(), learned: Arc::default() }
+}
+
+/// The rows of a person.
 fn derived(
     ground: &Arc<Ground>,
-    view: View,
+    derivation: &Derivation,
     person: Person,
-    days: &[Vec<StayRow>],
-) -> (Vec<u64>, Seen) {
-    let deriver = Deriver {
-        view,
-        is_of_journeys: view.is_of_journeys(),
-        form: RowForm::Usual,
-        ground: (**ground).clone(),
-    };
+    days: &[&str],
+) -> Vec<u64> {
     let (mut month, mut rows) = (Month::new(Arc::clone(ground)), Vec::new());
+    let deriver = derivation.on(&mut month);
     // Somebody else first: nothing of one person may remain for the next.
-    let other = segments("0:00-9:00@15 >9:05-9:10@12 9:30-24:00@9");
-    let others = vec![&other[..]; days.len()];
-    month.of(Person { sector: sector(15).into(), ..person }, &others).append(
-        &deriver,
-        &[],
-        &mut Vec::new(),
-    );
-    let days: Vec<&[StayRow]> = days.iter().map(Vec::as_slice).collect();
-    let mut lived = month.of(person, &days);
-    lived.append(&deriver, &[], &mut rows);
-    let traced = match view {
-        View::Trip => Some(TRACE_OF_TRIP),
-        View::Stay | View::ZonePresence => Some(TRACE_OF_STAY),
-        _ => None,
-    };
-    let plain = |row| {
-        traced
-            .as_ref()
-            .map_or(row, |bits| DerivedRow::unpack(row).traced(Trace::Clear, bits).pack())
-    };
-    (rows.into_iter().map(plain).collect(), lived.infer(false).1)
+    let other = sightings("0:00-9:00@15 9:05-9:10@12 9:30-24:00@9");
+    month.of(living_at(15), &vec![&other[..]; days.len()]).append(&deriver, &[], &mut Vec::new());
+    let days: Vec<Vec<Sighting>> = days.iter().map(|day| sightings(day)).collect();
+    let days: Vec<&[Sighting]> = days.iter().map(Vec::as_slice).collect();
+    month.of(person, &days).append(&deriver, &[], &mut rows);
+    rows
 }
 
 /// The rows of a person with an address at mast `home`, whose days begin on Thursday, 1 October, or on `first`.
 fn rows_from(first: i8, view: View, home: u16, days: &[&str]) -> Vec<u64> {
-    let days: Vec<Vec<StayRow>> = days.iter().map(|it| segments(it)).collect();
-    let person = Person { token: 7, sector: sector(home).into(), ..Person::FIRST };
-    derived(&ground((first..).take(days.len())), view, person, &days).0
+    let ground = ground((first..).take(days.len()));
+    derived(&ground, &derivation(view, RowForm::Usual), living_at(home), days)
 }
 
 fn rows(view: View, home: u16, days: &[&str]) -> Vec<u64> {
@@ -166,8 +139,8 @@ fn routine(masts: &[u16], bands: [u16; 3]) -> [u64; 1] {
     [row((1, 0, 0), &all, &[[home, work, if masts.is_empty() { 0 } else { 2 }], bands].concat())]
 }
 
-/// No gap is longer than its trip takes, so no coin has a choice.
-const COMMUTE: &str = "0:00-7:30@0 >7:40-7:50@3 8:00-17:00@6 17:20-18:30@9 19:00-24:00@0";
+/// The phone is seen all day, and travels in five minutes. So no coin has a choice.
+const COMMUTE: &str = "0:00-7:30@0 7:35-7:40@3 8:00-17:00@6 17:05-18:30@9 18:35-24:00@0";
 const AT_HOME: &str = "0:00-24:00@0";
 
 /// The mast whose sector is in the bits from `at` of a row.
@@ -175,29 +148,43 @@ fn mast(row: u64, at: u32) -> u16 {
     (0..80).find(|it| u64::from(sector(*it)) == row >> at & 0xffff).unwrap()
 }
 
-/// The masts at both ends of each trip of somebody who lives at mast 0.
+/// The masts at both ends of each trip that was seen, of somebody who lives at mast 0.
 fn trips(days: &[&str]) -> Vec<[u16; 2]> {
-    rows(View::Trip, 0, days).into_iter().map(|it| [mast(it, 22), mast(it, 38)]).collect()
+    let seen = rows(View::Trip, 0, days).into_iter().filter(|row| take(*row, &COPY_OF_TRIP) == 0);
+    seen.map(|row| [mast(row, 22), mast(row, 38)]).collect()
+}
+
+/// The rows without their amounts, which the silences around a stay leave open by a few minutes.
+fn without_amounts(rows: &[u64]) -> Vec<u64> {
+    rows.iter().map(|row| DerivedRow::unpack(*row).adding(0).pack()).collect()
 }
 
 #[test]
 fn a_commuter_has_a_home_a_workplace_a_visit_and_a_pass() {
+    let day = "0:00-7:30@0 7:35-7:40@3 7:45-17:00@6 17:05-18:30@9 18:35-24:00@0";
     let stays = [
         stay((1, NO_HOUR, 450), 0, &[0, 4, 1]),
-        stay((1, 8, 540), 6, &[1, 5, 0]),
-        stay((1, 17, 70), 9, &[2, 2, 0]),
-        stay((1, 19, 300), 0, &[0, 4, 1]),
-        stay((1, 7, 10), 3, &[3, 0, 1]),
+        stay((1, 7, 555), 6, &[1, 5, 0]),
+        stay((1, 17, 85), 9, &[2, 2, 0]),
+        stay((1, 18, 325), 0, &[0, 4, 1]),
+        stay((1, 7, 5), 3, &[3, 0, 1]),
     ];
-    assert_eq!(stays_from(1, 0, &[COMMUTE]), stays);
+    let found = stays_from(1, 0, &[day]);
+    assert_eq!(without_amounts(&found), without_amounts(&stays));
+    assert!(
+        found
+            .iter()
+            .zip(stays)
+            .all(|(found, planted)| take(*found, &AMOUNT).abs_diff(take(planted, &AMOUNT)) <= 10)
+    );
     let trips = [
-        trip((1, 7, 30), [0, 6].map(sector), [0, 2, 0, 1]),
-        trip((1, 17, 20), [6, 9].map(sector), [2, 1, 1, 2]),
-        trip((1, 18, 30), [9, 0].map(sector), [1, 2, 2, 0]),
+        trip((1, 7, 0), [0, 6].map(sector), [0, 2, 0, 1]),
+        trip((1, 17, 0), [6, 9].map(sector), [2, 1, 1, 2]),
+        trip((1, 18, 0), [9, 0].map(sector), [1, 2, 2, 0]),
     ];
-    assert_eq!(rows(View::Trip, 0, &[COMMUTE]), trips);
-    // 750 minutes at 0 km, 540 at 12 and 70 at 18: the centre is at 5.69 km, and the radius is 6.4 km.
-    assert_eq!(rows(View::Routine, 0, &[COMMUTE]), routine(&[0, 6], [1, 3, 3]));
+    assert_eq!(without_amounts(&rows(View::Trip, 0, &[day])), trips);
+    // 775 minutes at 0 km, 555 at 12 and 85 at 18: the centre is at 5.8 km, and the radius is 6.5 km.
+    assert_eq!(rows(View::Routine, 0, &[day]), routine(&[0, 6], [1, 3, 3]));
 }
 
 #[test]
@@ -218,163 +205,75 @@ fn somebody_who_never_moves_is_a_resident_without_trips_or_work() {
 }
 
 #[test]
-fn a_silent_night_is_spent_at_home_unless_the_person_is_seen_on_both_sides_of_it() {
+fn a_silent_night_is_spent_at_home_unless_that_is_far_away() {
     let after_home = |days: [&str; 2]| trips(&[AT_HOME, AT_HOME, days[0], days[1]]);
-    assert_eq!(after_home(["20:00-21:00@4", "7:00-24:00@4"]), [[0, 4]], "slept there");
-    assert_eq!(
-        after_home(["16:00-17:00@4", "8:05-24:00@4"]),
-        [[0, 4], [4, 0], [0, 4]],
-        "over 14 hours"
-    );
-    assert_eq!(after_home(["20:00-21:00@4", "8:00-24:00@8"]), [[0, 4], [4, 0], [0, 8]]);
-    assert_eq!(
-        after_home(["20:00-21:00@4", "7:00-24:00@8"]),
-        [[0, 4], [4, 8]],
-        "seen there early and late"
-    );
-    assert_eq!(
-        after_home(["16:00-17:00@60", "14:00-15:00@64"]),
-        [[0, 60], [60, 64]],
-        "120 km away"
-    );
-    let work = "9:00-19:00@6";
-    assert_eq!(
-        trips(&[work, work, AT_HOME, AT_HOME]),
-        [[0, 6], [6, 0], [0, 6], [6, 0]],
-        "not at work"
-    );
+    assert_eq!(after_home(["14:00-17:00@4", "11:00-14:00@4"]), [[0, 4], [4, 0]].repeat(2));
+    assert_eq!(after_home(["14:00-22:00@79", "8:00-24:00@79"]), [[0, 79]], "158 km away");
 }
 
 #[test]
 fn the_day_on_which_the_clocks_go_back_has_twenty_five_hours() {
-    let found = stays_from(25, 0, &["0:00-8:00@0 8:30-24:00@0", "?6:00-6:10@0"]);
+    let found = stays_from(25, 0, &["0:00-8:00@0 8:30-24:00@0", "6:00-6:10@0"]);
     assert_eq!(found[0], stay((25, NO_HOUR, 1_500), 0, &[0, 5, 1, 1]));
-    let found = rows_from(25, View::Trip, 0, &["0:00-8:00@0 8:20-25:00@4"]);
-    assert_eq!(
-        found,
-        [trip((25, 7, 20), [0, 4].map(sector), [1, 1, 0, 2])],
-        "8 hours after midnight it is 07:00"
-    );
+    let found = rows_from(25, View::Trip, 0, &["0:00-8:20@0 8:25-25:00@4"]);
+    assert_eq!(time(found[0]), (24, 7), "8 hours after midnight it is 07:00");
 }
 
 #[test]
-fn a_brief_sighting_is_a_visit_if_there_is_time_for_one_and_it_is_not_on_the_way() {
-    // On a Saturday, so that none of them is a workplace.
-    let between =
-        |middle: &str| trips(&[AT_HOME, AT_HOME, &format!("0:00-9:00@0 {middle} 19:00-24:00@0")]);
-    assert_eq!(between("?13:00-13:10@6"), [[0, 6], [6, 0]]);
-    assert_eq!(
-        between("9:30-10:00@0 ?10:20-10:30@6 11:05-12:00@0"),
-        [[0; 2]; 0],
-        "57 minutes of travel in 65"
-    );
-    assert_eq!(between("?11:00-11:10@5 13:00-14:00@10"), [[0, 10], [10, 0]], "on the way");
-    assert_eq!(
-        between("?11:00-11:10@14 13:00-14:00@10"),
-        [[0, 14], [14, 10], [10, 0]],
-        "beyond it"
-    );
-    assert_eq!(
-        between("?11:00-11:10@5 ?11:20-11:30@5 13:00-14:00@10").len(),
-        3,
-        "seen for 25 minutes"
-    );
+fn a_working_day_at_the_next_mast_is_a_place_and_a_stray_event_there_is_none() {
+    let day = "0:00-8:55@0 9:00-17:00@1 17:05-24:00@0";
+    assert_eq!(trips(&[day, day]), [[0, 1], [1, 0]].repeat(2));
+    assert!(trips(&["0:00-9:00@0 9:30-9:35@1 10:00-24:00@0"]).is_empty());
 }
 
 #[test]
-fn neighbouring_masts_and_echoes_are_one_place() {
-    assert!(trips(&["0:00-9:00@0 12:00-14:00@1 19:00-24:00@0"]).is_empty());
-    assert!(trips(&["0:00-9:00@0 ?12:00-12:10@2 19:00-24:00@0"]).is_empty(), "an echo");
+fn a_stay_between_long_silences_stands_for_more_and_its_trips_have_copies() {
+    let [silent, busy] =
+        ["0:00-8:00@0 13:00-13:45@9 20:00-24:00@0", "0:00-12:55@0 13:00-13:45@9 13:50-24:00@0"];
+    let unseen = |day| {
+        let stays = rows_from(3, View::Stay, 0, &[day]);
+        take(stays.into_iter().find(|row| mast(*row, 22) == 9).unwrap(), &UNSEEN_OF_STAY)
+    };
+    // The stay lasts about an hour and a half, and the silences five or six: it stands for about four, in twelfths.
+    assert!((12..60).contains(&unseen(silent)) && unseen(busy) == 0, "{}", unseen(silent));
+    let [silent, busy] = [silent, busy].map(|day| rows_from(3, View::Trip, 0, &[day]));
+    assert!(busy.len() == 2 && (3..10).contains(&silent.len()), "{}", silent.len());
+    let seen: Vec<u64> =
+        silent.iter().copied().filter(|row| take(*row, &COPY_OF_TRIP) == 0).collect();
+    let is_copy =
+        |row: &u64| seen.iter().any(|seen| DerivedRow::unpack(*seen).as_copy().pack() == *row);
     assert_eq!(
-        trips(&["0:00-9:00@0 12:00-14:00@2 19:00-24:00@0"]).len(),
-        2,
-        "a stay two masts away"
+        (seen.len(), silent.iter().filter(|row| is_copy(row)).count()),
+        (2, silent.len() - 2)
     );
-}
-
-/// The trips of somebody who lives at mast 0, where the masts of the line stand at these kilometres.
-fn trips_among(kilometres: impl Fn(f64) -> f64, day: &str) -> usize {
-    let mut ground = Arc::into_inner(ground(1..2)).unwrap();
-    let masts = (0..).zip(ground.network.masts());
-    let moved =
-        masts.map(|(at, mast)| Mast { lon: kilometres(f64::from(at)) / 111.19, ..mast.clone() });
-    ground.network = Arc::new(Network::new(moved.collect()));
-    let person = Person { token: 7, sector: sector(0).into(), ..Person::FIRST };
-    derived(&Arc::new(ground), View::Trip, person, &[segments(day)]).0.len()
-}
-
-#[test]
-fn an_echo_reaches_over_the_masts_of_a_city_and_a_neighbour_not_into_the_next_town() {
-    let seen_at = |mast| format!("0:00-18:00@0 ?20:00-20:10@{mast} 22:00-24:00@0");
-    assert_eq!([7, 8].map(|mast| trips_among(|at| 0.4 * at, &seen_at(mast))), [0, 2], "3 km");
-    // Mast 0 has one neighbour, 400 m away; the neighbour of that is 10 km further.
-    assert_eq!(trips_among(|at| 0.4 * at + if at > 1.5 { 10.0 } else { 0.0 }, &seen_at(2)), 2);
-}
-
-#[test]
-fn a_near_mast_that_serves_only_in_working_hours_is_a_place_of_its_own() {
-    for mast in [1, 2] {
-        let day = format!("0:00-7:00@0 ?12:00-12:10@{mast} 19:00-24:00@0");
-        assert_eq!(trips(&[&day, &day]), [[0, mast], [mast, 0]].repeat(2));
-        let also_by_night = day
-            .replace("19:00-24:00@0", &format!("13:00-14:00@0 ?22:00-22:10@{mast} 23:00-24:00@0"));
-        assert!(trips(&[&also_by_night, &also_by_night]).is_empty());
-    }
 }
 
 #[test]
 fn footfall_has_the_full_hours_of_workers_and_visitors() {
-    let (ground, mut found) = (ground(1..2), Vec::new());
-    let deriver = Derivation { view: View::Stay, form: RowForm::Footfall, zones: Zones::default() }
-        .on(&ground);
-    let person = Person { token: 7, sector: sector(0).into(), ..Person::FIRST };
-    let day = segments("0:00-7:30@0 >7:40-7:50@3 8:00-11:00@6 11:20-11:50@9 12:20-24:00@0");
-    Month::new(ground).of(person, &[&day]).append(&deriver, &[], &mut found);
+    let day = "0:00-7:30@0 7:35-7:40@3 7:45-11:10@6 11:15-11:50@9 11:55-24:00@0";
+    let found =
+        derived(&ground(1..2), &derivation(View::Stay, RowForm::Footfall), living_at(0), &[day]);
     let hours: Vec<_> = found.into_iter().map(|row| (mast(row, 22), time(row).1)).collect();
-    assert_eq!(hours, [(6, 8), (6, 9), (6, 10), (9, NO_HOUR.into())]);
+    assert_eq!(hours, [(6, 8), (6, 9), (6, 10), (6, 11), (9, NO_HOUR.into())]);
 }
 
 #[test]
-fn departures_are_drawn_within_the_silence_and_stays_fill_the_rest_of_the_day() {
-    let (mut month, day) = (Month::new(ground(1..2)), segments("0:00-5:00@0 12:00-24:00@6"));
-    let mut hours = [0; 24];
-    for token in 0..1_000 {
-        let person = Person { token, sector: sector(0).into(), ..Person::FIRST };
-        let days = [&day[..]];
-        let mut lived = month.of(person, &days);
-        let ([&[trip], stays], _) = lived.trips_and_stays(false) else { panic!("one trip") };
-        assert_eq!((trip & 0x7ff, stays.iter().map(|it| it & 0x7ff).sum()), (30, 1_410));
-        hours[time(trip).1] += 1;
-    }
-    assert_eq!(hours[5..12].iter().sum::<u32>(), 1_000);
-    // To work, 260 of the 735 weights from 06:00 on lie from 07:00 to 08:00.
-    assert!(hours[5] == 0 && hours[7].abs_diff(354) < 60, "{hours:?}");
+fn no_trip_crosses_a_day_that_is_not_loaded() {
+    let trips = |loaded: [i8; 2]| {
+        let trips = derivation(View::Trip, RowForm::Usual);
+        derived(
+            &ground(loaded.into_iter()),
+            &trips,
+            living_at(0),
+            &[AT_HOME, "0:00-9:00@6 9:05-24:00@0"],
+        )
+        .len()
+    };
+    assert_eq!([[1, 2], [1, 3]].map(trips), [2, 1]);
 }
 
 #[test]
-fn nobody_is_placed_more_than_three_days_from_a_sighting_and_no_trip_crosses_such_days() {
-    let mut month = [""; 20];
-    (month[4], month[15]) = (AT_HOME, "10:00-12:00@6");
-    let days: Vec<usize> =
-        rows(View::Present, 0, &month).into_iter().step_by(24).map(|it| time(it).0).collect();
-    assert_eq!(days, [1, 2, 3, 4, 5, 6, 7, 12, 13, 14, 15, 16, 17, 18]);
-    let days = ["0:00-24:00@0", "0:00-24:00@6"].map(segments);
-    let person = Person { token: 7, sector: sector(0).into(), ..Person::FIRST };
-    let trips =
-        |loaded: [i8; 2]| derived(&ground(loaded.into_iter()), View::Trip, person, &days).0.len();
-    assert_eq!([[1, 2], [1, 3]].map(trips), [1, 0]);
-}
-
-#[test]
-fn stays_in_one_district_are_one_visit() {
-    let visit =
-        |day: &str| stays_from(3, 0, &[day]).into_iter().filter(|it| mast(*it, 22) == 4).count();
-    assert_eq!(visit("0:00-9:40@0 10:00-11:00@4 15:00-16:00@4 16:20-24:00@0"), 1);
-    assert_eq!(visit("0:00-9:40@0 10:00-11:00@4 12:00-14:00@0 15:00-16:00@4 16:20-24:00@0"), 2);
-}
-
-#[test]
-fn a_workplace_needs_two_days_and_a_firm_home_ten_nights() {
+fn a_workplace_needs_two_days_of_five_and_a_firm_home_ten_nights() {
     let month = |day: &'static str, dates: &[usize], other: &'static str| {
         let days: Vec<&str> =
             (1..=30).map(|it| if dates.contains(&it) { day } else { other }).collect();
@@ -389,10 +288,12 @@ fn a_workplace_needs_two_days_and_a_firm_home_ten_nights() {
         (0, None, 0),
         "it says nothing of the address"
     );
-    let (work, night) = ("1:00-6:00@0 10:00-15:00@6", "1:00-6:00@0");
-    assert_eq!(month(work, &[1, 2], night).1, Some(6));
-    assert_eq!(month(work, &[2, 3, 4], night).1, None, "two are of the weekend");
-    assert_eq!(month(work, &[1, 2], AT_HOME).1, None, "a sixteenth of the working hours");
+    // October has 22 working days.
+    let work = "0:00-8:55@0 9:00-13:00@6 13:05-24:00@0";
+    let working_days = [1, 2, 5, 6, 7, 8, 9, 12, 13];
+    assert_eq!(month(work, &working_days, AT_HOME).1, Some(6));
+    assert_eq!(month(work, &working_days[1..], AT_HOME).1, None);
+    assert_eq!(month(work, &[3, 4, 10, 11, 17, 18, 24, 25, 26], AT_HOME).1, None, "weekends");
 }
 
 #[test]
@@ -407,13 +308,7 @@ fn a_mast_that_was_shut_later_changes_no_row() {
     assert!(stays_from(1, 0, &["1:00-9:00@18 10:00-11:00@99"]).is_empty());
     for view in [View::Stay, View::Trip, View::Present, View::Routine, View::Pair] {
         let [with, without] = ["11:00-15:00@18", ""].map(|middle| {
-            let mut day = segments(&format!("0:00-9:00@0 {middle} 16:00-17:00@6 20:00-24:00@0"));
-            // A day's number of spells was stored before the mast was shut, and names no place.
-            for row in &mut day {
-                row.spells = Some(8);
-            }
-            let person = Person { token: 7, sector: sector(0).into(), ..Person::FIRST };
-            derived(&ground(1..2), view, person, &[day]).0
+            rows(view, 0, &[&format!("0:00-9:00@0 {middle} 16:00-17:00@6 20:00-24:00@0")])
         });
         assert_eq!(with, without, "{view:?}");
     }
@@ -421,25 +316,28 @@ fn a_mast_that_was_shut_later_changes_no_row() {
 
 #[test]
 fn a_person_is_new_in_a_district_with_one_day_and_has_returned_with_two() {
-    let twice = "0:00-9:40@0 10:00-11:00@4 12:00-14:40@0 15:00-16:00@4 16:20-24:00@0";
-    let last =
-        |days: &[&str]| stays_from(3, 0, days).into_iter().rfind(|it| mast(*it, 22) == 4).unwrap();
-    let stay = |day, frequency| stay((day, 15, 60), 4, &[2, 2, 0, frequency]);
-    assert_eq!(last(&[twice]), stay(3, 0), "two visits of one day");
-    assert_eq!(last(&[twice, twice]), stay(4, 1));
-    let weekends: Vec<&str> = (0..15).map(|it| if it % 7 < 2 { twice } else { "" }).collect();
-    assert_eq!(last(&weekends[..9]), stay(11, 1), "four days");
-    assert_eq!(last(&weekends), stay(17, 2));
+    let twice = "0:00-9:55@0 10:00-11:00@4 11:05-14:55@0 15:00-16:00@4 16:05-24:00@0";
+    let frequency = |days: &[&str]| {
+        let visits: Vec<u64> =
+            stays_from(3, 0, days).into_iter().filter(|it| mast(*it, 22) == 4).collect();
+        (visits.len(), part(visits[0], D::VisitFrequency))
+    };
+    assert_eq!(frequency(&[twice]), (2, 0), "two visits of one day");
+    assert_eq!(frequency(&[twice, twice]), (4, 1));
+    let weekends: Vec<&str> = (0..15).map(|it| if it % 7 < 2 { twice } else { AT_HOME }).collect();
+    assert_eq!(frequency(&weekends[..9]), (8, 1), "four days");
+    assert_eq!(frequency(&weekends), (10, 2));
 }
 
 #[test]
 fn a_ring_is_the_distance_from_the_address_to_the_middle_of_the_district() {
     let land = Geography::built_in();
     let ring = |home: &str| {
-        let sector = land.sector_index(home).unwrap_or(NO_SECTOR).into();
-        let day = segments("10:00-11:00@0");
-        let person = Person { token: 7, sector, ..Person::FIRST };
-        part(derived(&ground(3..4), View::Stay, person, &[day]).0[0], D::HomeDistance)
+        let person =
+            Person { sector: land.sector_index(home).unwrap_or(NO_SECTOR).into(), ..living_at(0) };
+        let stays =
+            derived(&ground(3..4), &derivation(View::Stay, RowForm::Usual), person, &[AT_HOME]);
+        part(stays[0], D::HomeDistance)
     };
     // Mast 0 is in AB10, in Aberdeen: Stonehaven is 20 km from there, and Manchester 400.
     assert_eq!(
@@ -450,25 +348,21 @@ fn a_ring_is_the_distance_from_the_address_to_the_middle_of_the_district() {
 }
 
 #[test]
-fn kilometres_are_those_between_the_masts() {
-    let (ground, mut found) = (ground(1..2), Vec::new());
-    let deriver = Deriver {
-        view: View::Trip,
-        is_of_journeys: false,
-        form: RowForm::Kilometres,
-        ground: (*ground).clone(),
-    };
-    let person = Person { token: 7, sector: sector(0).into(), ..Person::FIRST };
-    let day = segments(COMMUTE);
-    Month::new(ground).of(person, &[&day]).append(&deriver, &[], &mut found);
-    assert_eq!(found.iter().map(|it| it & 0x7ff).collect::<Vec<_>>(), [12, 6, 18]);
+fn kilometres_are_those_between_the_places() {
+    let found = derived(
+        &ground(1..2),
+        &derivation(View::Trip, RowForm::Kilometres),
+        living_at(0),
+        &[COMMUTE],
+    );
+    assert_eq!(found.iter().map(|row| take(*row, &AMOUNT)).collect::<Vec<_>>(), [12, 6, 18]);
 }
 
 #[test]
 fn each_place_with_a_stay_pairs_with_each() {
     let pairs = [[0, 0], [0, 6], [6, 0], [6, 6]]
         .map(|it| row((1, 0, 0), &[D::PresentIn, D::AlsoIn], &it.map(sector)));
-    assert_eq!(rows(View::Pair, 0, &["1:00-7:00@0 >7:30-7:40@3 9:00-12:00@6", AT_HOME]), pairs);
+    assert_eq!(rows(View::Pair, 0, &["1:00-7:30@0 7:35-7:40@3 7:45-12:00@6", AT_HOME]), pairs);
 }
 
 /// The present rows of a day: each run of hours with its mast.
@@ -481,8 +375,7 @@ fn present(day: u8, runs: &[(std::ops::RangeInclusive<u8>, u16)]) -> Vec<u64> {
 
 #[test]
 fn the_present_population_has_the_segment_of_its_district() {
-    let person = Person { token: 7, sector: sector(0).into(), ..Person::FIRST };
-    let (found, _) = derived(&ground(1..2), View::Present, person, &[segments(COMMUTE)]);
+    let found = rows(View::Present, 0, &[COMMUTE]);
     assert_eq!([3, 12, 18, 22].map(|hour| part(found[hour], D::Segment)), [0, 1, 2, 0]);
 }
 
@@ -493,15 +386,15 @@ fn a_person_is_in_one_place_at_each_hour_and_nowhere_while_abroad() {
         rows(View::Present, 0, &[day]).into_iter().map(|it| it & !segment).collect()
     };
     assert_eq!(hours(COMMUTE), present(1, &[(0..=7, 0), (8..=17, 6), (18..=18, 9), (19..=23, 0)]));
-    assert_eq!(hours("?11:35-12:25@4"), present(1, &[(0..=23, 4)]));
-    assert_eq!(hours("0:00-10:25@4 *10:30-20:00@208"), present(1, &[(0..=10, 4)]));
+    assert_eq!(hours("11:35-12:25@4"), present(1, &[(0..=23, 4)]));
+    assert_eq!(hours("0:00-10:25@4 *10:30-24:00@208"), present(1, &[(0..=10, 4)]));
     assert!(hours("").is_empty());
     assert_eq!(
         rows_from(25, View::Present, 0, &[AT_HOME]),
         present(25, &[(0..=23, 0)]),
         "25 hours"
     );
-    let tour = ["0:00-8:00@0 *8:05-9:00@208", "", "*22:00-22:55@208 23:00-24:00@0"];
+    let tour = ["0:00-8:10@0 *8:15-21:00@208", "", "*9:00-22:40@208 22:45-24:00@0"];
     assert!(trips(&tour).is_empty());
     assert_eq!(
         rows(View::Present, 0, &tour),
@@ -510,19 +403,9 @@ fn a_person_is_in_one_place_at_each_hour_and_nowhere_while_abroad() {
 }
 
 #[test]
-fn the_newest_day_is_like_any_other() {
-    let day = "0:00-7:30@0 8:00-15:00@6";
-    for view in [View::Trip, View::Present] {
-        let (alone, earlier) = (rows(view, 0, &[day]), rows(view, 0, &[day, day]));
-        assert_eq!(alone, earlier[..alone.len()], "{view:?}");
-    }
-    assert_eq!(trips(&[day]), [[0, 6], [6, 0]]);
-}
-
-#[test]
 fn a_day_without_an_event_is_spent_at_home() {
     let both = [1, 2].map(|it| present(it, &[(0..=23, 0)])).concat();
-    assert_eq!(rows(View::Present, 0, &["?21:00-21:10@0", ""]), both);
+    assert_eq!(rows(View::Present, 0, &["21:00-21:10@0", ""]), both);
 }
 
 #[test]
@@ -530,28 +413,28 @@ fn a_zone_has_a_row_for_each_time_in_it_and_zones_may_overlap() {
     // Zone 0 has the masts 3 and 6; zone 1 has 6 and 9; zone 2 has 3 and 12.
     let members = [(3, vec![0, 2]), (6, vec![0, 1]), (9, vec![1]), (12, vec![2])];
     let members = members.into_iter().map(|(mast, zones)| (sector(mast).into(), zones)).collect();
-    let mut ground = Arc::into_inner(ground(1..2)).unwrap();
-    ground.zones = Zones([Some(members), None]);
-    let (ground, person) =
-        (Arc::new(ground), Person { token: 7, sector: sector(0).into(), ..Person::FIRST });
-    let day = segments(&COMMUTE.replace("19:00-24:00@0", "18:50-19:25@12 19:50-24:00@0"));
-    let rows = |view| derived(&ground, view, person, std::slice::from_ref(&day)).0;
-    let time_in = |hour, minutes, values: [u16; 4]| {
-        row((1, hour, minutes), &[D::Zone, D::ZoneSegment, D::Dwell, D::Night], &values)
+    let zones = Zones([Some(members), None]);
+    let day = "0:00-7:30@0 7:35-7:40@3 7:45-17:00@6 17:05-18:30@9 18:35-19:20@12 19:25-24:00@0";
+    let rows = |view| {
+        let derivation = Derivation { zones: zones.clone(), ..derivation(view, RowForm::Usual) };
+        without_amounts(&derived(&ground(1..2), &derivation, living_at(0), &[day]))
+    };
+    let time_in = |hour, values: [u16; 4]| {
+        row((1, hour, 0), &[D::Zone, D::ZoneSegment, D::Dwell, D::Night], &values)
     };
     let times = [
-        // From the pass at 7:40 to the end of work at 17:00, and from work to the end of the errand at 18:30.
-        time_in(7, 560, [0, 1, 5, 0]),
-        time_in(8, 630, [1, 1, 5, 0]),
-        time_in(7, 10, [2, 3, 0, 1]),
-        time_in(18, 35, [2, 2, 1, 0]),
+        // From the pass at 7:35 to the end of work at 17:00, and from work to the end of the errand at 18:30.
+        time_in(7, [0, 1, 5, 0]),
+        time_in(7, [1, 1, 5, 0]),
+        time_in(7, [2, 3, 0, 1]),
+        time_in(18, [2, 2, 1, 0]),
     ];
     assert_eq!(rows(View::ZonePresence), times);
     let trips = [
-        trip((1, 17, 20), [0, sector(9)], [2, 1, 1, 2]),
-        trip((1, 17, 20), [1, sector(9)], [2, 1, 1, 2]),
-        trip((1, 18, 20), [1, sector(12)], [2, 1, 2, 2]),
-        trip((1, 19, 25), [2, sector(0)], [1, 2, 2, 0]),
+        trip((1, 17, 0), [0, sector(9)], [2, 1, 1, 2]),
+        trip((1, 17, 0), [1, sector(9)], [2, 1, 1, 2]),
+        trip((1, 18, 0), [1, sector(12)], [2, 1, 2, 2]),
+        trip((1, 19, 0), [2, sector(0)], [1, 2, 2, 0]),
     ];
     assert_eq!(rows(View::Trip), trips);
 }
@@ -572,18 +455,18 @@ fn journeys(view: View, days: &[&str]) -> Vec<(u16, u64)> {
 #[test]
 fn a_visitor_has_a_night_for_each_four_o_clock_in_a_journey_of_five_hours() {
     let inbound = |days: &[&str]| journeys(View::Inbound, days);
-    let weekend = ["14:00-16:00@9 20:00-23:00@4", "7:00-23:00@4", "8:00-9:00@4 >10:00-10:10@12"];
+    let weekend = ["14:00-16:00@9 20:00-23:00@4", "7:00-23:00@4", "8:00-9:00@4 10:00-10:10@12"];
     assert_eq!(inbound(&weekend), [(sector(4), 2)]);
     assert_eq!(inbound(&["1:00-6:00@4"]), [(sector(4), 1)]);
     assert_eq!(inbound(&["1:05-6:00@4"]), [(sector(4), 0)], "an excursion");
     assert!(inbound(&["9:00-11:55@4 12:30-14:00@9"]).is_empty(), "a transit");
-    assert_eq!(inbound(&["?9:00-9:10@4", "", "?12:00-12:10@4"]), [(sector(4), 2)], "silent nights");
+    assert_eq!(inbound(&["9:00-9:10@4", "", "12:00-12:10@4"]), [(sector(4), 2)], "silent nights");
     assert_eq!(
         inbound(&["9:00-12:00@4", "", "", "12:05-15:05@4"]).len(),
         2,
         "over three days of silence"
     );
-    assert_eq!(inbound(&["7:00-16:30@4"; 2]), [(sector(4), 1)], "seldom seen");
+    assert_eq!(inbound(&["7:00-7:05@4 16:25-16:30@4"; 2]), [(sector(4), 1)], "seldom seen");
     assert_eq!(
         inbound(&["6:00-18:00@4", "10:00-22:00@4"]),
         [(sector(4), 0); 2],
@@ -608,35 +491,16 @@ fn a_journey_abroad_ends_at_home_or_after_three_silent_days() {
 }
 
 #[test]
-fn a_day_of_an_earlier_format_has_spells_estimated_from_its_segments() {
-    let person = Person { token: 7, sector: sector(0).into(), ..Person::FIRST };
-    let seen = |day: &[StayRow]| derived(&ground(1..2), View::Trip, person, &[day.to_vec()]).1;
-    // Three segments begin by day, two of them within a spell. A quarter of the day is covered.
-    let mut day = segments("?3:00-3:10@0 ?8:00-8:10@4 ?8:20-8:30@8 12:00-16:00@8");
-    let old = seen(&day);
-    assert!(old.lacks_spells && (old.spells - 5.05).abs() < 0.01, "{}", old.spells);
-    for row in &mut day {
-        row.spells = Some(7);
-    }
-    assert!(!seen(&day).lacks_spells && (seen(&day).spells - 7.0).abs() < 0.01);
-}
-
-#[test]
 fn silent_hours_of_an_average_day_follow_the_days_that_were_seen() {
-    let ground = ground(5..11);
-    let deriver =
-        Derivation { view: View::Present, form: RowForm::AverageDay, zones: Zones::default() }
-            .on(&ground);
     let (silent, at_match) =
-        ("0:00-18:00@0 23:00-24:00@0", "0:00-18:00@0 19:30-20:30@6 23:00-24:00@0");
+        ("0:00-18:00@0 23:00-24:00@0", "0:00-19:10@0 19:15-20:45@6 20:50-24:00@0");
     // Monday to Saturday; Friday is spent abroad.
-    let days = [AT_HOME, silent, at_match, silent, "*0:00-24:00@208", silent].map(segments);
-    let person = Person { token: 7, sector: sector(0).into(), ..Person::FIRST };
-    let mut rows = Vec::new();
-    Month::new(ground).of(person, &days.each_ref().map(Vec::as_slice)).append(
-        &deriver,
-        &[],
-        &mut rows,
+    let days = [AT_HOME, silent, at_match, silent, "*0:00-24:00@208", silent];
+    let rows = derived(
+        &ground(5..11),
+        &derivation(View::Present, RowForm::AverageDay),
+        living_at(0),
+        &days,
     );
     let days_at = |hour: usize, mast: u16| {
         rows.iter()

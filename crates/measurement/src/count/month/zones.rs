@@ -90,10 +90,10 @@ impl Life<'_> {
     pub(super) fn segment_in(&self, zone: u16, piece: &Piece) -> u8 {
         let (anchors, ground) = (&self.anchors, self.ground);
         let is_in = |sector: Spot| ground.zones.at(0, &sector).contains(&zone);
-        if is_in(anchors.home_sector()) || piece.is_stay() && anchors.is_home(piece, ground) {
+        if is_in(anchors.home_sector()) || piece.is_stay() && piece.is_at_home() {
             RESIDENT
         } else if anchors.work.is_some_and(|it| is_in(it.sector))
-            || piece.is_stay() && anchors.is_work(piece, ground)
+            || piece.is_stay() && anchors.is_work(piece.place)
         {
             WORKER
         } else if piece.is_stay() {

@@ -98,10 +98,7 @@ fn counted(plan: &PrivatePlan, people: u32, seed: u64) -> Sealed {
             .flat_map(|map| ways.iter().map(move |way| (map, *way)))
             .map(|(map, way)| row(plan, map, way, &mut rng))
             .collect();
-        // A third of phones are seldom used.
-        let silence =
-            crate::count::silence::Silence::of(if token % 3 == 0 { 0.25 } else { 30.0 }, 1.0, 0.0);
-        tally.add(Person { silence, ..person }, &rows.iter().copied());
+        tally.add(person, &rows.iter().copied());
     }
     Sealed::of_counters(tally.into_counters())
 }

@@ -18,15 +18,15 @@ fn footfall(visitors: u32) -> (u64, u64) {
         rho: table.rho,
         days: None,
     }];
-    let mut tally =
-        Tally::new(TallySpec::of(&plan).unwrap(), BoundingKey::from_bytes([7; 16])).unwrap();
+    let scale = stays::UnseenScale { visits: 1.0, ..stays::Learned::default().unseen_scale };
+    let spec = TallySpec::of(&plan).unwrap().weighted(View::Stay, scale);
+    let mut tally = Tally::new(spec, BoundingKey::from_bytes([7; 16])).unwrap();
     for (token, day) in (0..visitors).zip((0..31_u8).cycle()) {
-        let person =
-            Person { token, silence: silence::Silence::of(0.25, 1.0, 0.0), ..Person::FIRST };
+        let person = Person { token, ..Person::FIRST };
         let row = DerivedRow::default()
             .with(Dimension::Day, day)
             .with(Dimension::Segment, VISITOR)
-            .traced(silence::Trace::Glimpse, &layout::TRACE_OF_STAY);
+            .standing_for(15.0, &layout::UNSEEN_OF_STAY);
         tally.add(person, &[row.pack(); 3].into_iter());
     }
     let counts = tally.into_counters().tables.remove(0).whole();
