@@ -54,11 +54,14 @@ impl Antenna {
     /// The square of the way to another antenna.
     #[inline]
     pub fn squared_distance(&self, other: &Self) -> f32 {
-        if self.beyond_m + other.beyond_m > 0.0 {
-            return (self.beyond_m - other.beyond_m).powi(2);
-        }
-        self.middle.squared_distance(other.middle)
+        squared_way(self.middle.squared_distance(other.middle), [self.beyond_m, other.beyond_m])
     }
+}
+
+/// The square of the way between two antennas: that of the `straight` distance, unless one lies beyond the network.
+#[inline]
+pub fn squared_way(straight: f32, [from_m, to_m]: [f32; 2]) -> f32 {
+    if from_m + to_m > 0.0 { (from_m - to_m).powi(2) } else { straight }
 }
 
 type Tree = RTree<GeomWithData<[f32; 3], u32>>;

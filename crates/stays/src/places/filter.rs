@@ -8,6 +8,7 @@ use super::Observation;
 use super::counts::{Band, Counts};
 use crate::calendar::step_of;
 use crate::model::{Context, Month};
+use crate::network::squared_way;
 use crate::numbers::{Decision, Dice, draw, greatest, index};
 use crate::parameters::{
     AWAY_BY_NIGHT, LONG_TRIP_M, NEW_PLACE_SPREAD, REPEAT_MINUTES, SPEED_MAX, STAY_MINUTES_MIN,
@@ -18,7 +19,7 @@ use crate::parameters::{
 const BEAM: usize = 8;
 
 /// A place is dropped if the likeliest one is so many times as likely.
-const NEGLIGIBLE: f32 = 1e4;
+const NEGLIGIBLE: f32 = 3e3;
 
 /// The least chance of a place, so that some path always remains.
 const CHANCE_MIN: f32 = 1e-30;
@@ -51,8 +52,10 @@ struct Frame {
 }
 
 /// A place that an observation may be at.
+#[derive(Clone, Copy)]
 struct Candidate {
     place: usize,
+    chance: f32,
     emission: f32,
     sources: [f32; BEAM],
     /// The chance of having remained there, times the minutes since the arrival.
@@ -62,11 +65,9 @@ struct Candidate {
 impl Frame {
     /// Adds a place, in place of the least likely one if it is full.
     #[inline]
-    fn offer(&mut self, candidate: &Candidate, best: &mut f32) {
-        let chance = candidate.sources.iter().sum::<f32>() + CHANCE_MIN;
-        if chance * NEGLIGIBLE < *best {
-            return;
-        }
+    fn offer(&mut self, candidate: Option<Candidate>, best: &mut f32) {
+        let Some(candidate) = candidate else { return };
+        let chance = candidate.chance;
         let slot = if self.len < BEAM {
             self.len += 1;
             self.len - 1
@@ -124,8 +125,13 @@ struct Transition<'day> {
     band: Band,
     /// The chance of going to a new place.
     novelty: f32,
-    /// The chance of remaining at each place of the frame before.
+    /// For each place of the frame before: the chance of being there and remaining, and that of being there and leaving.
     remains: [f32; BEAM],
+    leaves: [f32; BEAM],
+    all_leaving: f32,
+    /// Where these places are, coordinate by coordinate, so that the processor takes several at once.
+    coordinates: [[f32; BEAM]; 3],
+    beyond_m: [f32; BEAM],
     /// The chance that inertia repeats the antenna, and the same if it was repeated and else zero.
     inertia: f32,
     repeat: f32,
@@ -141,15 +147,23 @@ impl<'day> Transition<'day> {
         let gap = (next.first - last.last).max(GAP_MIN);
         let band = counts.band(next.band);
         let earlier = (next.band != last.band).then(|| counts.band(last.band));
-        let mut remains = [0.0; BEAM];
-        for (slot, remains) in remains.iter_mut().enumerate().take(before.len) {
+        let [mut remains, mut leaves, mut beyond_m] = [[0.0; BEAM]; 3];
+        let mut coordinates = [[0.0; BEAM]; 3];
+        for slot in 0..before.len.min(BEAM) {
             // The longer a run has lasted, the longer it will go on. So its chance does not depend on its number of sightings.
             let place = before.places[slot];
             let usual = counts.usual_minutes(place) + before.elapsed[slot];
-            *remains = usual / (usual + gap);
+            let mut share = usual / (usual + gap);
             if let Some(earlier) = &earlier {
                 let occupancy = |band| counts.occupancy(place, band) + OCCUPANCY_MIN * band.away;
-                *remains *= (occupancy(&band) / occupancy(earlier)).min(1.0);
+                share *= (occupancy(&band) / occupancy(earlier)).min(1.0);
+            }
+            remains[slot] = share * before.chances[slot];
+            leaves[slot] = (1.0 - share) * before.chances[slot];
+            let antenna = counts.leading_antenna(place);
+            beyond_m[slot] = antenna.beyond_m;
+            for (along, coordinate) in coordinates.iter_mut().zip(antenna.middle.0) {
+                along[slot] = coordinate;
             }
         }
         let has_antennas = last.antenna.is_some() && next.antenna.is_some();
@@ -163,37 +177,63 @@ impl<'day> Transition<'day> {
             band,
             novelty: band.at_new_place.max(on_the_way),
             remains,
+            leaves,
+            all_leaving: sum(&leaves),
+            coordinates,
+            beyond_m,
             inertia,
             repeat: if last.antenna == next.antenna { inertia } else { 0.0 },
         }
     }
 
-    /// The chance of each place of the frame before together with `place` and the observed antenna.
+    /// The chance of each place of the frame before together with `place` and the observed antenna; none if all are
+    /// negligible beside the `best` place so far.
     #[inline]
-    fn candidate(&self, place: usize, emission: f32) -> Candidate {
+    fn candidate(&self, place: usize, emission: f32, best: f32) -> Option<Candidate> {
         let to = self.counts.leading_antenna(place);
-        let occupancy = self.counts.occupancy(place, &self.band);
-        let as_new_place = self.novelty * to.area / NEW_PLACE_SPREAD;
+        let occupancy = emission * self.counts.occupancy(place, &self.band);
+        let as_new_place = emission * self.novelty * to.area * NEW_PLACE_SPREAD.recip();
+        let spacing_squared = to.spacing_m * to.spacing_m;
+        let was_at = self.before.places[..self.before.len].iter().position(|from| *from == place);
+        // Most places could not matter even at no distance.
+        let at_most = (occupancy * spacing_squared + as_new_place) * self.all_leaving;
+        if was_at.is_none() && at_most * NEGLIGIBLE < best * spacing_squared {
+            return None;
+        }
         let per_reach = (to.spacing_m + SPEED_MAX * self.gap).powi(-2);
-        let (mut sources, mut weighted_elapsed) = ([0.0; BEAM], 0.0);
-        for (slot, source) in sources.iter_mut().enumerate().take(self.before.len) {
-            let from = self.before.places[slot];
-            let squared = self.counts.leading_antenna(from).squared_distance(to);
-            let attraction = occupancy + as_new_place / (squared + to.spacing_m.powi(2));
+        let mut sources = [0.0; BEAM];
+        for slot in 0..BEAM {
+            let apart = |axis: usize| (self.coordinates[axis][slot] - to.middle.0[axis]).powi(2);
+            let squared =
+                squared_way(apart(0) + apart(1) + apart(2), [self.beyond_m[slot], to.beyond_m]);
+            let around = squared + spacing_squared;
             let too_fast = 1.0 + (squared * per_reach).powi(2);
             let too_far = 1.0 + squared * LONG_TRIP_M.powi(-2);
-            let mut chance =
-                (1.0 - self.remains[slot]) * emission * attraction / (too_fast * too_far);
-            if from == place {
-                let remained = self.remains[slot] * (self.repeat + (1.0 - self.inertia) * emission);
-                chance += remained;
-                weighted_elapsed =
-                    remained * self.before.chances[slot] * (self.before.elapsed[slot] + self.gap);
-            }
-            *source = chance * self.before.chances[slot];
+            let attraction = (occupancy * around + as_new_place) / (around * too_fast * too_far);
+            sources[slot] = self.leaves[slot] * attraction;
         }
-        Candidate { place, emission, sources, weighted_elapsed }
+        let (mut chance, mut weighted_elapsed) = (sum(&sources), 0.0);
+        if let Some(slot) = was_at {
+            let remained = self.remains[slot] * (self.repeat + (1.0 - self.inertia) * emission);
+            sources[slot] += remained;
+            chance += remained;
+            weighted_elapsed = remained * (self.before.elapsed[slot] + self.gap);
+        }
+        let chance = chance + CHANCE_MIN;
+        (chance * NEGLIGIBLE >= best).then_some(Candidate {
+            place,
+            chance,
+            emission,
+            sources,
+            weighted_elapsed,
+        })
     }
+}
+
+/// The sum, in pairs, which the processor adds at once.
+#[inline]
+fn sum([a, b, c, d, e, f, g, h]: &[f32; BEAM]) -> f32 {
+    ((a + e) + (c + g)) + ((b + f) + (d + h))
 }
 
 /// Room for one day after another.
@@ -267,15 +307,17 @@ impl Filter {
         if let Some(antenna) = next.antenna {
             for link in counts.links(antenna) {
                 if self.is_seen_today[link.place] || counts.is_known(link.place) {
-                    frame
-                        .offer(&transition.candidate(link.place, counts.emission(link)), &mut best);
+                    frame.offer(
+                        transition.candidate(link.place, counts.emission(link), best),
+                        &mut best,
+                    );
                 }
             }
         } else {
             // A silent night is spent at home, or where the person may have been last.
             let others = before.places[..before.len].iter().filter(|place| **place != Month::HOME);
             for &place in std::iter::once(&Month::HOME).chain(others) {
-                frame.offer(&transition.candidate(place, 1.0), &mut best);
+                frame.offer(transition.candidate(place, 1.0, best), &mut best);
             }
         }
         frame.prolong(next.last - next.first, context);

@@ -7,6 +7,7 @@
     clippy::cast_sign_loss,
     reason = "small numbers"
 )]
+#![cfg(test)]
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -300,7 +301,7 @@ fn serving(life: &[Stop], minute: usize, radio: Radio, random: &mut Rng) -> Opti
         let neighbour = if random.bool() {
             from.mast ^ 1
         } else {
-            (from.mast / SIDE ^ 1) * SIDE + from.mast % SIDE
+            ((from.mast / SIDE) ^ 1) * SIDE + from.mast % SIDE
         };
         return Some(if from.mast == RESORT || random.f32() < radio.at_nearest {
             from.mast
