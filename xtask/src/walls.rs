@@ -32,7 +32,7 @@ const NEVER: [(&str, &str); 27] = [
     ("reference", "quorate- arrow datafusion tokio"),
     (
         "stays",
-        "quorate-vault quorate-privacy quorate-publication quorate-simulator arrow jiff tokio",
+        "quorate-vault quorate-privacy quorate-publication quorate-simulator arrow tokio",
     ),
     ("register", "quorate- tlog_tiles signed_note tokio"),
     ("verifier", "quorate-engine quorate-witness tokio"),

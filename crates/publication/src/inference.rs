@@ -4,11 +4,7 @@ use std::num::NonZeroU32;
 
 use serde::{Deserialize, Serialize};
 
-use crate::manifest::Manifest;
 use crate::view::View;
-
-/// The key in `codes_hash` with what the model of stays had learned of the network, as JSON.
-pub(crate) const LEARNED: &str = "learned_of_network";
 
 /// How stays and trips were inferred.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -93,20 +89,5 @@ impl Inference {
                 )
             },
         )
-    }
-}
-
-impl Manifest {
-    /// What the model of stays had learned when it was counted, as JSON; none for the prior.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn learned_of_network(&self) -> Option<&str> {
-        self.codes_hash.get(LEARNED).map(String::as_str)
-    }
-
-    /// Notes [`Self::learned_of_network`].
-    #[doc(hidden)]
-    pub fn record_learned_of_network(&mut self, json: String) {
-        self.codes_hash.insert(LEARNED.to_owned(), json);
     }
 }

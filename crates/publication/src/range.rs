@@ -44,6 +44,15 @@ fn is_mostly_missed(dimension: Dimension, label: &str) -> bool {
     }
 }
 
+/// From this version of the method on, one model infers the stays.
+const FIRST_METHOD_WITH_MODEL: u32 = 5;
+
+/// Whether a cell's trips neither begin nor end at home or at work. Both ends are often brief, and half are missed.
+fn is_between_errands(bin: Bin<'_>) -> bool {
+    let other = crate::dimension::bands::ACTIVITIES.last().copied();
+    [Dimension::OriginActivity, Dimension::DestinationActivity].map(bin) == [other; 2]
+}
+
 /// Whether a cell's trips end in another place than they began.
 fn is_between_places(bin: Bin<'_>) -> bool {
     use Dimension as D;
@@ -193,6 +202,7 @@ impl Allowance {
                 || self.selects_workers && measure.is_some());
         let is_lower_bound =
             ALL.into_iter().any(|own| bin(own).is_some_and(|it| is_mostly_missed(own, it)))
+                || (self.method >= FIRST_METHOD_WITH_MODEL && is_between_errands(bin))
                 || self.view == View::Migration
                 || (counts_workers && is_current && self.days_loaded < DAYS_TO_FIND_WORKPLACES)
                 || measure == Some(Measure::Observed)

@@ -194,7 +194,7 @@ impl Manifest {
                 LACKS,
                 MARKINGS,
                 crate::customers::NIGHTS,
-                crate::inference::LEARNED,
+                crate::manifest::LEARNED,
             ]
             .contains(&key.as_str())
                 && !key.starts_with(crate::locale::PREFIX)

@@ -5,13 +5,13 @@
 //! The home depends on nothing that is learned, so it is the same in every release of the same days.
 
 use crate::calendar::Calendar;
-use crate::geometry::{Centroid, Position};
+use crate::geometry::Position;
 use crate::model::Sighting;
 use crate::network::Network;
 use crate::numbers::{Dice, float};
 use crate::parameters::{
-    FIRM_HOME_NIGHTS, HOME_AT_ADDRESS, HOME_BY_DAY, HOME_IN_SIGHT_ODDS, NIGHT_SHARE_AT_HOME,
-    NIGHT_SHARE_ON_VISITS, VISITOR_DAYS_SHARE_MAX,
+    FIRM_HOME_NIGHTS, HOME_AT_ADDRESS, HOME_BY_DAY, HOME_IN_SIGHT_ODDS, HOME_PRIOR_BANDS,
+    NIGHT_SHARE_AT_HOME, NIGHT_SHARE_ON_VISITS, VISITOR_DAYS_SHARE_MAX,
 };
 
 /// Where a person usually lives.
@@ -19,7 +19,7 @@ use crate::parameters::{
 pub struct Home {
     /// The antenna that serves it most; [`Network::outside`] if it lies where no event comes from.
     pub antenna: u32,
-    /// A point that is drawn around it; none outside.
+    /// A point that is drawn around the middle of that antenna; none outside.
     pub position: Option<Position>,
     /// Whether its antenna may serve the person's address.
     pub is_at_address: bool,
@@ -55,14 +55,21 @@ impl Use {
 }
 
 impl Home {
-    /// The home of the person with these sightings and this token. `serves_address` is asked of each antenna in use.
+    /// The home of the person with these sightings, this token and this `address`; `serves_address` says of an antenna
+    /// whether it may serve a phone there.
     #[must_use]
     pub fn of(
         (sightings, token): (&[Sighting], u32),
         (network, calendar): (&Network, &Calendar),
+        address: Option<Position>,
         serves_address: impl Fn(u32) -> bool,
     ) -> Self {
-        let uses = uses(sightings, calendar);
+        let mut uses = uses(sightings, calendar);
+        // Somebody who was seen only once or twice by day most likely lives at the address, and was not seen there.
+        let nearest = address.and_then(|address| network.nearest(address));
+        if let Some(antenna) = nearest.filter(|antenna| serves_address(*antenna)) {
+            add(&mut uses, &Use { antenna, by_night: HOME_PRIOR_BANDS, ..Use::default() });
+        }
         let score = |used: &Use| {
             let factor = if serves_address(used.antenna) { HOME_AT_ADDRESS } else { 1.0 };
             factor * (used.by_night + HOME_BY_DAY * used.by_day)
@@ -83,15 +90,11 @@ impl Home {
         // The antennas within two spacings serve the same home.
         let leading = network.antenna(antenna);
         let (mut at_home, mut everywhere) = (Use::default(), Use::default());
-        let (mut centroid, mut antennas) = (Centroid::default(), 0);
         for used in &uses {
             let other = network.antenna(used.antenna);
             everywhere.add(used);
             if leading.squared_distance(other) <= (2.0 * leading.spacing_m).powi(2) {
                 at_home.add(used);
-                centroid
-                    .add(other.middle, (used.by_night + HOME_BY_DAY * used.by_day) / other.area);
-                antennas += usize::from(used.by_night > 0.0);
             }
         }
 
@@ -108,8 +111,9 @@ impl Home {
             FIRM_HOME_NIGHTS.min(crate::numbers::number(calendar.days().div_ceil(2)));
         let is_firm = at_home.nights.count_ones() >= nights_needed
             && 2.0 * at_home.by_night >= everywhere.by_night;
-        let scatter = |mean| network.scattered(mean, (antenna, antennas), Dice { token });
-        Self { antenna, position: centroid.position().map(scatter), is_at_address, is_firm }
+        // A home is kept for a year, so it depends on no antenna that might be shut later but its own.
+        let position = Some(network.scattered(leading.middle, (antenna, 1), Dice { token }));
+        Self { antenna, position, is_at_address, is_firm }
     }
 }
 
@@ -126,11 +130,16 @@ fn uses(sightings: &[Sighting], calendar: &Calendar) -> Vec<Use> {
             Use { by_night: share, nights: 1 << (day + usize::from(hour >= 21)), ..Use::default() }
         };
         for &Sighting { antenna, .. } in band {
-            match uses.binary_search_by_key(&antenna, |used| used.antenna) {
-                Ok(position) => uses[position].add(&part),
-                Err(position) => uses.insert(position, Use { antenna, ..part }),
-            }
+            add(&mut uses, &Use { antenna, ..part });
         }
     }
     uses
+}
+
+/// Adds some bands to the use of their antenna.
+fn add(uses: &mut Vec<Use>, bands: &Use) {
+    match uses.binary_search_by_key(&bands.antenna, |used| used.antenna) {
+        Ok(position) => uses[position].add(bands),
+        Err(position) => uses.insert(position, *bands),
+    }
 }

@@ -7,9 +7,9 @@ use rstar::RTree;
 use rstar::primitives::GeomWithData;
 
 use crate::geometry::Position;
-use crate::numbers::{Decision, Dice, float, index, number, single};
+use crate::numbers::{Decision, Dice, float, floor, index, number, single};
 use crate::parameters::{
-    ABROAD_M, ANTENNA_OFFSET, NEIGHBOUR_MAX_M, NEIGHBOURS, OUTSIDE_M, PLACE_SCATTER,
+    ABROAD_M, ANTENNA_OFFSET, NEIGHBOUR_MAX_M, NEIGHBOURS, OUTSIDE_M, PLACE_SCATTER, RANKS_BY_AREA,
     SMALL_CELL_REACH, SPACING_RANGE_M, USUAL_SECTOR_DEGREES,
 };
 
@@ -64,6 +64,14 @@ pub fn squared_way(straight: f32, [from_m, to_m]: [f32; 2]) -> f32 {
     if from_m + to_m > 0.0 { (from_m - to_m).powi(2) } else { straight }
 }
 
+/// An antenna that may serve a place which another one leads.
+#[derive(Clone, Copy)]
+pub struct Neighbour {
+    pub antenna: u32,
+    /// Below [`NEIGHBOURS`]; zero for the leading antenna itself.
+    pub rank: usize,
+}
+
 type Tree = RTree<GeomWithData<[f32; 3], u32>>;
 
 /// The antennas of a month. Two more follow them, which stand for all that lies outside the geography, and abroad.
@@ -72,7 +80,7 @@ pub struct Network {
     masts: usize,
     middles: Tree,
     /// Found when an antenna is first needed, since a question about one town uses few.
-    neighbours: Vec<OnceLock<Box<[u32]>>>,
+    neighbours: Vec<OnceLock<Box<[Neighbour]>>>,
 }
 
 impl Network {
@@ -132,14 +140,28 @@ impl Network {
     }
 
     /// An antenna itself, and then the others by the distance of their middles.
-    pub(crate) fn neighbours(&self, number: u32) -> &[u32] {
-        self.neighbours[index(number)].get_or_init(|| {
-            let Some(middle) = self.middle(number) else { return [number].into() };
-            let nearest = self.middles.nearest_neighbor_iter_with_distance_2(&middle.0);
-            let in_reach = nearest.take_while(|(_, squared)| *squared <= NEIGHBOUR_MAX_M.powi(2));
-            let others = in_reach.map(|(other, _)| other.data).filter(|other| *other != number);
-            std::iter::once(number).chain(others).take(NEIGHBOURS).collect()
-        })
+    pub(crate) fn neighbours(&self, number: u32) -> &[Neighbour] {
+        self.neighbours[index(number)].get_or_init(|| self.find_neighbours(number).into())
+    }
+
+    fn find_neighbours(&self, number: u32) -> Vec<Neighbour> {
+        let mut neighbours = vec![Neighbour { antenna: number, rank: 0 }];
+        let Some(middle) = self.middle(number) else { return neighbours };
+        let nearest = self.middles.nearest_neighbor_iter_with_distance_2(&middle.0);
+        let in_reach = nearest.take_while(|(_, squared)| *squared <= NEIGHBOUR_MAX_M.powi(2));
+        let others = in_reach.filter(|(other, _)| other.data != number);
+        for (rank, (other, squared)) in (1..NEIGHBOURS).zip(others) {
+            let spacing_m = self.antenna(number).spacing_m.max(self.antenna(other.data).spacing_m);
+            let rank = rank.max(floor(RANKS_BY_AREA * squared / spacing_m.powi(2)));
+            neighbours
+                .extend((rank < NEIGHBOURS).then_some(Neighbour { antenna: other.data, rank }));
+        }
+        neighbours
+    }
+
+    /// The antenna in use whose middle is nearest to a position.
+    pub(crate) fn nearest(&self, position: Position) -> Option<u32> {
+        self.middles.nearest_neighbor(&position.0).map(|antenna| antenna.data)
     }
 
     /// A point that is drawn around the `mean` of a place that so many `antennas` serve, and this one most.
@@ -153,8 +175,9 @@ impl Network {
     ) -> Position {
         let deviation =
             PLACE_SCATTER * (self.antenna(leading).area / float(antennas.max(1))).sqrt();
-        // Box and Muller's transform.
-        let [radius, turn, _] = dice.uniforms(Decision::Scatter, index(leading));
+        // Box and Muller's transform. A mast keeps its number all month, and an antenna does not.
+        let [radius, turn, _] =
+            dice.uniforms(Decision::Scatter, self.antenna(leading).mast.map_or(0, index));
         let radius = deviation * (-2.0 * radius.ln()).sqrt();
         let (east, north) = (std::f32::consts::TAU * turn).sin_cos();
         mean.moved(radius * east, radius * north)

@@ -34,6 +34,9 @@ pub const PLACE_SCATTER: f32 = 0.25;
 pub const SPACING_RANGE_M: [f32; 2] = [100.0, 5_000.0];
 /// The nearest antennas that may serve a place: those of about twenty masts.
 pub const NEIGHBOURS: usize = 64;
+/// Where masts are few, such as at the edge of a town, an antenna ranks no higher than if so many others stood in each
+/// squared spacing of its distance. An even network has about 3.6.
+pub const RANKS_BY_AREA: f32 = 2.0;
 /// No antenna serves a resting phone from farther away.
 pub const NEIGHBOUR_MAX_M: f32 = 15_000.0;
 /// The way to a place outside the geography, whose position is not stored: a usual commute.
@@ -47,6 +50,9 @@ pub const ABROAD_M: f32 = 300_000.0;
 pub const HOME_BY_DAY: f32 = 0.05;
 /// How much more a band counts near the address, so that three weeks away do not move the home.
 pub const HOME_AT_ADDRESS: f32 = 10.0;
+/// The night bands that the antenna nearest to the address starts with. They outweigh two bands by day nearby, or one
+/// night elsewhere.
+pub const HOME_PRIOR_BANDS: f32 = 0.15;
 /// The share of bands from 21:00 to 06:00 among those in which a phone is seen at its home, and at a place that it only visits.
 pub const NIGHT_SHARE_AT_HOME: f32 = 0.3;
 /// See [`NIGHT_SHARE_AT_HOME`].

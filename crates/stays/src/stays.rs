@@ -9,7 +9,7 @@ use crate::calendar::step_of;
 use crate::lengths::{Censoring, Lengths};
 use crate::model::{Context, Month};
 use crate::numbers::{Decision, Dice, draw as choose, float};
-use crate::parameters::{STAY_MINUTES_MIN, WEIGHT_MAX};
+use crate::parameters::{STAY_MINUTES_MIN, WEIGHT_MAX, WORK_MINUTES_MIN};
 use crate::runs::{Pass, Run};
 
 /// The proposals among which a stay's times are drawn.
@@ -29,8 +29,11 @@ pub struct Stay {
     pub end: usize,
     /// How many like stays fell into silences, before [`crate::UnseenScale`] is applied.
     pub unseen: f32,
-    /// The minutes of its start and its end as they were drawn; none for a night, which lasts as long as the stays around it allow.
+    /// The minutes of its start and its end as they were drawn; none for a night, which lasts as long as the stays around it
+    /// allow, and for stays that were joined.
     pub(crate) drawn: Option<[f32; 2]>,
+    /// Its chance of being as long as a day at work, and that chance times its weight then.
+    pub(crate) as_work: [f32; 2],
     /// The minutes of its run in which the person was still crossing the area of its antennas.
     pub(crate) crossing: f32,
     /// The positions of its first run and its last.
@@ -46,6 +49,7 @@ pub fn draw(month: &mut Month, context: &Context, dice: Dice) {
         let antenna = month.places[run.place].antenna;
         let spacing_km = context.network.antenna(antenna).spacing_m / 1e3;
         let night = Stay {
+            as_work: [0.0; 2],
             crossing: context.crossing * spacing_km.sqrt(),
             place: run.place,
             start,
@@ -104,7 +108,7 @@ fn with_times(
     let silences = [[run.seen_before, run.first], [run.last, run.seen_after]]
         .map(|silence| context.phone_use.elapsed(silence));
     let (mut times, mut chances) = ([[0.0; 2]; PROPOSALS], [0.0; PROPOSALS]);
-    let (mut paces, mut unseen) = (0.0, 0.0);
+    let (mut paces, mut unseen, mut as_work) = (0.0, 0.0, [0.0; 2]);
     for proposal in 0..PROPOSALS {
         let quantile = (float(proposal) + for_lengths) / float(PROPOSALS);
         let minutes = lengths.quantile(of_passes + quantile * (1.0 - of_passes));
@@ -116,8 +120,16 @@ fn with_times(
         chances[proposal] = pace * (1.0 + context.learned.unseen_scale.visits * added);
         paces += pace;
         unseen += pace * added;
+        if minutes >= WORK_MINUTES_MIN + stay.crossing {
+            as_work = [as_work[0] + pace, as_work[1] + pace * (1.0 + added)];
+        }
     }
-    Stay { unseen: unseen / paces, drawn: Some(times[choose(&chances, for_choice)]), ..stay }
+    Stay {
+        unseen: unseen / paces,
+        as_work: as_work.map(|sum| sum / paces),
+        drawn: Some(times[choose(&chances, for_choice)]),
+        ..stay
+    }
 }
 
 /// The start and the end of a stay of so many minutes around a run; `earliness` is from 0 to 1.

@@ -28,20 +28,34 @@ pub fn settle(month: &mut Month, context: &Context, dice: Dice) {
     }
     let nearest_step = |minute: f32| step_of(minute + f32::from(STEP_MINUTES) / 2.0);
     let mut free = 0;
-    for (stay, [start, end]) in month.stays.iter_mut().zip(intervals) {
-        // A drawn length is that of the run, which includes the last part of the way there and the first of the way on.
-        let on_the_way = if stay.drawn.is_some() {
-            stay.crossing.min(end - start - STAY_MINUTES_MIN).max(0.0) / 2.0
-        } else {
-            0.0
-        };
-        let (start, end) = (start + on_the_way, end - on_the_way);
+    let last_runs: Vec<usize> = month.stays.iter().map(|stay| stay.runs[1]).collect();
+    for (position, (stay, [start, end])) in month.stays.iter_mut().zip(intervals).enumerate() {
+        // Runs between two stays are passes.
+        let has_passes = |stays: &[usize]| matches!(stays, [from, to, ..] if from + 1 < *to);
+        let moves = [
+            position > 0 && has_passes(&last_runs[position - 1..]),
+            has_passes(&last_runs[position..]),
+        ];
+        let [start, end] = without_crossing(stay, [start, end], moves);
         let opens_month = stay.runs[0] == 0 && stay.drawn.is_none();
         stay.start = if opens_month { 0 } else { nearest_step(start).max(free) };
         stay.end = nearest_step(end).max(stay.start + 1);
         free = stay.end;
     }
     join_returns(month);
+}
+
+/// The start and the end of a stay, from those of its run. Where the person was seen on the move just before or after, the
+/// run includes the part of that way within the reach of its own antennas.
+fn without_crossing(stay: &Stay, [start, end]: [f32; 2], moves: [bool; 2]) -> [f32; 2] {
+    let spare = (end - start - STAY_MINUTES_MIN).max(0.0);
+    let [arriving, leaving] =
+        moves.map(
+            |moves| {
+                if moves && stay.drawn.is_some() { stay.crossing.min(spare) / 2.0 } else { 0.0 }
+            },
+        );
+    [start + arriving, end - leaving]
 }
 
 /// The end of the stay before the one at position `next`, and the start of that one, from what each would have by itself.
@@ -94,6 +108,7 @@ fn join_returns(month: &mut Month) {
             *stay = Stay {
                 end: next.end,
                 unseen: stay.unseen.min(next.unseen),
+                drawn: None,
                 runs: [stay.runs[0], next.runs[1]],
                 ..*stay
             };

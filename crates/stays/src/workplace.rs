@@ -24,9 +24,10 @@ pub struct Workplace {
 /// The working days on which a person had a long stay at one place.
 #[derive(Clone, Copy, Default)]
 struct Attendance {
-    /// A bit for each day.
+    /// A bit for each day on which a stay there may have been long.
     days: u64,
-    /// With those that silences hid.
+    /// The expected number of long ones among them, and the same with those that silences hid.
+    long_days: f32,
     weighted_days: f32,
 }
 
@@ -43,7 +44,7 @@ impl Workplace {
             return None;
         }
         let days = attendance.weighted_days.min(float(working_days));
-        let chance = seen / attendance.weighted_days;
+        let chance = attendance.long_days / attendance.weighted_days;
         let never = (1.0 - chance).powf(days);
         let once = (needed - 1.0) * days * chance * (1.0 - chance).powf(days - 1.0);
         let metres = month.places[Month::HOME].distance_m(&month.places[place], &context.network);
@@ -69,10 +70,17 @@ fn attendances(month: &Month, context: &Context) -> Vec<Attendance> {
         let is_away = stay.place != Month::HOME;
         let is_in_country = month.places[stay.place].antenna != context.network.abroad();
         let is_long = float(stay.end - stay.start) * f32::from(STEP_MINUTES) >= WORK_MINUTES_MIN;
+        // A drawn length would make a workplace a matter of luck where few days are loaded.
+        let [chance, weighted] = match stay.drawn {
+            Some(_) => stay.as_work,
+            None if is_long => [1.0, 1.0 + stay.unseen],
+            None => [0.0; 2],
+        };
         let is_new_day = (days_at_home & !attendance.days) >> day & 1 == 1;
-        if is_away && is_in_country && is_long && is_new_day && !calendar.is_free(day) {
+        if is_away && is_in_country && chance > 0.0 && is_new_day && !calendar.is_free(day) {
             attendance.days |= 1 << day;
-            attendance.weighted_days += 1.0 + stay.unseen;
+            attendance.long_days += chance;
+            attendance.weighted_days += weighted;
         }
     }
     attendances

@@ -64,7 +64,7 @@ pub(super) fn pays(paid: Rho, price: Rho) -> bool {
 
 impl Run<'_> {
     /// A plan measures its calibration if it can, unless one of its month has half of its days and half of its price.
-    /// A plan about some people takes any that has the days.
+    /// A plan about some people measures none: it would describe a chosen group, and not the network.
     pub(super) fn calibrated(
         &self,
         history: &History,
@@ -92,10 +92,12 @@ impl Run<'_> {
         let serves = |known: &Calibration, price: Rho| {
             known.period == plan.period.to_string()
                 && 2 * known.days >= days
-                && (is_of_some || known.rho.parse::<Rho>().is_ok_and(|it| pays(it, price)))
+                && known.rho.parse::<Rho>().is_ok_and(|it| pays(it, price))
         };
         Ok(match plan.calibration_rho() {
-            Some(price) if known.is_none_or(|it| !serves(it, price)) => Calibrated::Now(days),
+            Some(price) if !is_of_some && known.is_none_or(|it| !serves(it, price)) => {
+                Calibrated::Now(days)
+            }
             _ => published,
         })
     }

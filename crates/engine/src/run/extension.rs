@@ -16,6 +16,7 @@ use super::published::{Folder, PublishedIndex};
 use super::top_up;
 use crate::publish;
 use error::Result;
+use measurement::count::Stage;
 use planning::plan::{Family, Marginal, PrivatePlan};
 use vault::Vault;
 use vault::instance::Instance;
@@ -51,6 +52,10 @@ pub(super) fn due(
     }
     // Later days change what the stays of a named day are, so old and new numbers could be of different groups.
     if plan.view.is_of_stays() && plan.filters.iter().any(|it| it.dimension == Dimension::Day) {
+        return Ok(Due::Plan(plan.clone().into()));
+    }
+    // An answer whose stays only select a cohort does not say by which version of the method they were found.
+    if !plan.view.is_of_stays() && Stage::matters_to(plan) {
         return Ok(Due::Plan(plan.clone().into()));
     }
     // Another version of the method found other stays.

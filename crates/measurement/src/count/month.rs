@@ -16,6 +16,7 @@ mod rows;
 mod tests;
 mod timeline;
 mod trips;
+mod zone_members;
 mod zones;
 
 use std::sync::Arc;
@@ -42,7 +43,7 @@ use present::{EVERY_HOUR, HourGrid};
 use rows::{Habit, Life};
 use timeline::Piece;
 use trips::TripLength;
-use zones::Zones;
+use zone_members::Zones;
 
 /// Which rows a plan needs of its view.
 #[derive(Clone, Copy, PartialEq, Serialize, Deserialize)]
@@ -130,9 +131,13 @@ impl Derivation {
     /// Ready to derive rows from the months that `month` infers.
     #[must_use]
     pub fn on(&self, month: &mut Month) -> Deriver {
-        let mut ground = Ground::clone(&month.ground);
-        ground.zones = self.zones.clone();
-        Deriver { view: self.view, form: self.form, ground, model: month.model_with(&self.learned) }
+        Deriver {
+            view: self.view,
+            form: self.form,
+            zones: self.zones.clone(),
+            ground: Arc::clone(&month.ground),
+            model: month.model_with(&self.learned),
+        }
     }
 }
 
@@ -140,7 +145,8 @@ impl Derivation {
 pub struct Deriver {
     pub view: View,
     form: RowForm,
-    ground: Ground,
+    zones: Zones,
+    ground: Arc<Ground>,
     model: ModelNumber,
 }
 
@@ -268,7 +274,9 @@ impl Lived<'_> {
             return Person { sector, standing, ..self.person };
         };
         // Where no mast is loaded, silence says nothing about a SIM.
-        let is_dormant = self.days.iter().all(|rows| rows.is_empty()) && ground.serves(district);
+        let mut sightings = self.days.iter().copied().flatten();
+        let is_dormant =
+            sightings.all(|it| ground.antenna_of(it).is_none()) && ground.serves(district);
         Person {
             standing: if is_dormant { Standing::Dormant } else { Standing::AtAddress },
             ..self.person
@@ -305,7 +313,15 @@ impl Lived<'_> {
         let Month { models, sightings, sectors, pieces, habits, tally, middles, .. } =
             &mut *self.month;
         let (learned, model) = &models[of.model.0];
-        let life = Life { month: model.month(), sectors, pieces, anchors, ground, token };
+        let life = Life {
+            month: model.month(),
+            sectors,
+            pieces,
+            anchors,
+            zones: &of.zones,
+            ground,
+            token,
+        };
         if habits.is_empty() && matches!(of.view, View::Present | View::Stay) {
             life.find_habits(middles, learned.unseen_scale.visits, habits);
         }

@@ -71,3 +71,36 @@ impl Stage {
         view.is_of_stays() && !view.is_of_journeys() && view != View::Migration
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use serde_json::Value;
+
+    use super::*;
+
+    /// Its keys and the lengths of its lists.
+    fn shape(value: &Value) -> String {
+        match value {
+            Value::Array(all) => format!("[{}{}]", all.len(), shape(&all[0])),
+            Value::Object(all) => all
+                .iter()
+                .map(|(key, value)| format!("{key}{}", shape(value)))
+                .collect::<Vec<_>>()
+                .join(" "),
+            _ => String::new(),
+        }
+    }
+
+    /// Values of another shape could not be read from a manifest, and an answer would be extended with the prior.
+    #[test]
+    fn the_learned_values_keep_their_shape_within_a_version_of_the_method() {
+        let found = shape(&serde_json::to_value(Learned::default()).unwrap());
+        let mut keys: Vec<&str> =
+            found.split_whitespace().filter(|key| key.contains('[')).collect();
+        keys.sort_unstable();
+        let lists = "inertia[3] lengths[12[14]] outings_by_hour[24] overlap[10] phone_use[14] use_by_hour[24]";
+        let (method, all_keys) =
+            (publication::Inference::METHOD.get(), found.split_whitespace().count());
+        assert_eq!((method, all_keys, keys.join(" ").as_str()), (5, 15, lists), "raise the method");
+    }
+}

@@ -1,6 +1,6 @@
-//! What a plan pays for measuring the weights of stays and trips: a tenth of the price of each of its sums.
+//! What a plan pays for what the model of stays learns from the network: a tenth of the price of each of its sums.
 //!
-//! Its cost and its digest are the same whether it measures them or takes published ones. Proof: ../../../measurement/src/release.md.
+//! Its cost and its digest are the same whether it measures these values or takes published ones. Proof: ../../../measurement/src/release.md.
 //! Source: products §10.
 
 use privacy::Rho;
@@ -11,8 +11,8 @@ use super::PrivatePlan;
 /// A sum gives up one of so many parts.
 const PARTS: u64 = 10;
 
-/// Four billionths: the least that pays for both vectors.
-const NANO_MIN: u64 = 4;
+/// A hundred billionths: the least that gives each aggregate its percentage.
+const NANO_MIN: u64 = 100;
 
 /// The part of a sum's price that a calibration takes.
 #[must_use]

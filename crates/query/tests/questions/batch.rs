@@ -67,11 +67,11 @@ fn every_product_counts_in_one_pass_what_it_counts_alone() {
 }
 
 #[test]
-fn products_of_stays_take_one_pass_and_one_more_after_each_calibration() {
+fn products_of_stays_take_one_pass_and_three_more_for_each_calibration() {
     // The calibration of trips is precise enough for visitors, but that of visitors is not for trips.
     let orders = [
-        (["commuting", "trips", "mobility", "visitors"], 2, [false, true, false, false]),
-        (["visitors", "commuting", "trips", "mobility"], 3, [true, false, true, false]),
+        (["commuting", "trips", "mobility", "visitors"], 4, [false, true, false, false]),
+        (["visitors", "commuting", "trips", "mobility"], 7, [true, false, true, false]),
     ];
     for (products, passes, calibrated) in orders {
         let operator =
@@ -124,7 +124,7 @@ fn products_share_a_pass_although_each_charge_changes_the_prices_of_the_next() {
 }
 
 #[test]
-fn the_catalogue_reads_stays_twice_although_its_pools_follow_from_a_release_in_between() {
+fn the_catalogue_counts_stays_once_although_its_pools_follow_from_a_release_in_between() {
     let mut operator = Operator::copy(&super::inference::SILENT.0.instance);
     let folder = operator.instance.policy_dir();
     fs::remove_dir_all(&folder).unwrap();
@@ -143,7 +143,7 @@ fn the_catalogue_reads_stays_twice_although_its_pools_follow_from_a_release_in_b
     for product in products {
         run.product_in(&batch, product, october()).unwrap();
     }
-    assert_eq!(batch.passes(), 1 + 2, "that of the residents, and two of stays");
+    assert_eq!(batch.passes(), 1 + 3 + 1, "the residents, three rounds of learning, and the stays");
 }
 
 #[test]
@@ -214,7 +214,7 @@ fn derived_stays_count_as_the_month_does_and_damaged_ones_are_derived_again() {
 }
 
 #[test]
-fn a_prepared_month_calibrates_and_weighs_as_its_stays_do_without_later_objectors() {
+fn a_prepared_month_counts_as_its_stays_do_without_later_objectors() {
     let operator = Operator::copy(&super::inference::SILENT.0.instance);
     let (key, effort) = (BoundingKey::from_bytes([1; 16]), Effort::of(1, None));
     let vault = Vault::open(&operator.instance).unwrap();
@@ -239,12 +239,10 @@ fn a_prepared_month_calibrates_and_weighs_as_its_stays_do_without_later_objector
     for sql in [format!("{trips} WHERE day = '2026-10-07'"), of_gender("F"), of_gender("M")] {
         let plan =
             operator.in_session(|it| it.decide(&sql).unwrap().plans().next().unwrap().clone());
-        for how in [Counting::Thinning, Counting::Cells(Constants::PRIOR)] {
-            let recalled =
-                count_with(&shelf, (&plan, how, key), (&snapshot, &effort), &reads_no_day);
-            let inferred = count_here((&plan, how), &snapshot, key, (1, None));
-            assert!(recalled.unwrap().equals(&inferred.unwrap()), "{sql}");
-        }
+        let cells = Counting::Cells(Constants::PRIOR);
+        let recalled = count_with(&shelf, (&plan, cells, key), (&snapshot, &effort), &reads_no_day);
+        let inferred = count_here((&plan, cells), &snapshot, key, (1, None));
+        assert!(recalled.unwrap().equals(&inferred.unwrap()), "{sql}");
     }
 }
 
@@ -263,7 +261,7 @@ fn derived_stays_are_encrypted_follow_objections_and_lose_only_the_erased() {
         shelved(&operator).into_iter().map(|it| (fs::read(&it).unwrap(), it)).collect()
     };
     let prepared = written();
-    assert!(prepared.len() == 11 && prepared.iter().all(|(bytes, _)| bytes.starts_with(b"QENC1")));
+    assert!(prepared.len() == 10 && prepared.iter().all(|(bytes, _)| bytes.starts_with(b"QENC1")));
     assert!(
         shelved(&operator).iter().all(|it| vault::keys::Kept::of(it) == vault::keys::Kept::Stays)
     );
@@ -276,7 +274,7 @@ fn derived_stays_are_encrypted_follow_objections_and_lose_only_the_erased() {
 
     leave_out(&operator.instance, "silent-000777", Request::Erase, &SystemClock).unwrap();
     let (copied, vault) = (written(), Vault::open(&operator.instance).unwrap());
-    assert!(copied.len() == 11 && prepared.iter().all(|(_, file)| !file.exists()));
+    assert!(copied.len() == 10 && prepared.iter().all(|(_, file)| !file.exists()));
     let (gone, keys) =
         (vault.snapshot(october()).unwrap().excluded, vault.stay_key(october()).unwrap().unwrap());
     assert_eq!(gone.len(), 501);
@@ -286,7 +284,7 @@ fn derived_stays_are_encrypted_follow_objections_and_lose_only_the_erased() {
         assert!(persons.iter().all(|it| gone.binary_search(it).is_err()));
         filled += usize::from(!persons.is_empty());
     }
-    assert_eq!(filled, 11, "stays and trips of five days, and one calibration");
+    assert_eq!(filled, 10, "stays and trips of five days");
     assert!((950..1_050).contains(&people("08")));
     assert!(written() == copied, "nothing was derived again");
 }

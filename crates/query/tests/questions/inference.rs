@@ -94,12 +94,12 @@ fn the_first_sum_of_a_month_pays_for_the_calibration_and_later_figures_take_it()
     let of_some = inference(
         "SELECT COUNT(*) FROM stay JOIN subscriber USING (subscriber_id) WHERE gender <> 'M'",
     );
-    assert!(of_some.paid_for_calibration && !of_some.calibration.unwrap().of_everybody);
+    assert_eq!((of_some.calibration, of_some.paid_for_calibration), (None, false));
     let (_, first) = ask(&operator, "SELECT COUNT(*) FROM trip", false);
     let own = first.inference.clone().unwrap();
     assert_eq!(
         (first.method.get(), first.rho.as_str(), own.paid_for_calibration),
-        (4, "0.08", true)
+        (5, "0.08", true)
     );
     assert_eq!(own.calibration.as_ref().unwrap().rho, "0.004");
     let sum = &first.marginals[0].sums[0];

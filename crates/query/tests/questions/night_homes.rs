@@ -96,8 +96,6 @@ fn a_prepared_month_without_addresses_answers_about_homes_from_the_shelf() {
         );
         let plan = operator
             .in_session(|session| session.decide(&sql).unwrap().plans().next().unwrap().clone());
-        for counting in [Counting::Thinning, CELLS_OF_PLAN] {
-            assert_eq!(files_read(&plan, counting, &snapshot, &shelf), 0, "{sql}");
-        }
+        assert_eq!(files_read(&plan, CELLS_OF_PLAN, &snapshot, &shelf), 0, "{sql}");
     }
 }

@@ -46,7 +46,17 @@ impl Night<'_> {
             } else {
                 retention::Mode::DryRun
             };
-            let notes = purge(night.instance, today, mode)?.lines();
+            let purged = purge(night.instance, today, mode)?;
+            let mut notes = purged.lines();
+            let changed = purged.rows.iter().filter(|(_, rows)| **rows > 0);
+            let months: Vec<&str> = changed.map(|(month, _)| month.as_str()).collect();
+            if !months.is_empty() {
+                let applied = night.tense("applied", "would apply");
+                notes.push(format!(
+                    "{applied} the newest list of exclusions to {}",
+                    months.join(", ")
+                ));
+            }
             Ok((!notes.is_empty())
                 .then(|| Step { notes, ..night.did(night.tense("removed", "would remove")) }))
         });

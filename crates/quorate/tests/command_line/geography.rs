@@ -128,7 +128,7 @@ fn a_retail_park_is_counted_among_more_hexagons_than_sixteen_bits_number() {
     assert!(is_near(&homes[0]["n"], people.len()), "{homes:?}");
     let stays = rows(
         &world,
-        "SELECT h3_6, COUNT(DISTINCT subscriber_id) AS n FROM stay GROUP BY h3_6 ORDER BY n DESC",
+        "SELECT h3_6, COUNT(DISTINCT subscriber_id) AS n FROM stay WHERE segment <> 'resident' GROUP BY h3_6 ORDER BY n DESC",
     );
     let own =
         land.number(atlas.position(centre.0, centre.1).unwrap(), reference::Level::Lad).unwrap();

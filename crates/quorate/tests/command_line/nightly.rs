@@ -57,7 +57,8 @@ fn the_first_question_of_the_morning_reads_what_the_night_has_prepared() {
         files.map(|file| (file.clone(), fs::read(file).unwrap())).collect()
     };
     let prepared = tables();
-    world.data(&["query", "SELECT COUNT(*) FROM trip"]);
+    // The first sum of a month without releases would let the model learn, and so find other trips.
+    world.data(&["query", "SELECT COUNT(DISTINCT subscriber_id) FROM trip"]);
     assert!(!prepared.is_empty() && tables() == prepared, "trips were derived again");
 }
 

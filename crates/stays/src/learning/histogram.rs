@@ -9,7 +9,7 @@ use crate::parameters::{PACE_MIN, PRIOR_SIGMAS};
 const PRIOR_PEOPLE: f32 = 10.0;
 
 /// Ratios are stated from so many standard deviations of people on; below that, they are mostly noise.
-pub const STATED_FROM_SIGMAS: f32 = 10.0;
+pub const STATED_FROM_SIGMAS: f32 = 7.0;
 
 /// Appends a person's `counts` to a vector from the coordinate `first` on, scaled to a norm.
 ///

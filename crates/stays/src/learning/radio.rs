@@ -47,11 +47,9 @@ pub fn overlap(sightings: &[Sighting], network: &Network, calendar: &Calendar) -
         let distance =
             |sighting: &&&Sighting| middle.clamp(sighting.first, sighting.last).abs_diff(middle);
         let antenna = night.iter().min_by_key(distance).map(|sighting| sighting.antenna);
-        let rank = last_night.and_then(|last| {
-            network.neighbours(last).iter().position(|other| Some(*other) == antenna)
-        });
-        if let Some(rank) = rank {
-            ranks[rank_class(rank)] += 1.0;
+        let around = last_night.map_or(&[][..], |last| network.neighbours(last));
+        if let Some(neighbour) = around.iter().find(|other| Some(other.antenna) == antenna) {
+            ranks[rank_class(neighbour.rank)] += 1.0;
         }
         last_night = antenna;
     }

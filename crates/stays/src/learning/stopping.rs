@@ -9,7 +9,10 @@ use crate::model::{Context, Month};
 use crate::numbers::{self, float, greatest, index, quantile};
 use crate::parameters::STOP_MINUTES;
 
-/// The standard deviations of noise by which a mast's people must exceed the floor.
+/// The standard deviations of noise by which a mast's people must exceed the floor. Noise reaches it with a chance of 10⁻⁹.
+const QUORUM_SIGMAS: f32 = 6.0;
+
+/// The standard deviations of noise that all stops and all brief runs must exceed, for their ratio to be known.
 const CLEAR_SIGMAS: f32 = 3.0;
 
 /// The odds of a stop that a mast may have, over the usual ones: powers of two from 1/128 to 2.
@@ -72,7 +75,7 @@ pub fn learn(learned: &mut Learned, sum: &NoisySum, floor: u32) {
         return;
     }
     // Nobody adds more than √2 to a mast, so such a mast has at least the floor's people.
-    let busy_from = std::f32::consts::SQRT_2 * (float(index(floor)) + CLEAR_SIGMAS * sum.sigma);
+    let busy_from = std::f32::consts::SQRT_2 * (float(index(floor)) + QUORUM_SIGMAS * sum.sigma);
     let likelihoods = |mast: &Runs| {
         (mast.stopping + mast.brief > busy_from)
             .then(|| mast.likelihoods(all_stopping / all_brief, sum.sigma))

@@ -25,7 +25,7 @@ const TIMED_SILENCE_MINUTES: f32 = 20.0;
 
 /// The trips whose unseen share is stated, and how many of them a day fill their part of the vector.
 const STATED_TRIP_M: f32 = 2_000.0;
-const TRIPS_A_DAY: f32 = 4.0;
+const TRIPS_A_DAY: f32 = 3.0;
 
 pub fn vector(month: &Month, context: &Context) -> Vector {
     let mut slowness = [0.0; SLOWNESS_CLASSES];

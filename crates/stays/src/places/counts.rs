@@ -92,8 +92,9 @@ impl Counts {
         let mut pairs: Vec<(usize, Link)> = Vec::new();
         let mut sizes = vec![0; antennas.len()];
         for (place, leading) in antennas.iter().enumerate() {
-            for (neighbour, &prior) in network.neighbours(*leading).iter().zip(overlap) {
-                if let Some(antenna) = index(positions[index(*neighbour)]).checked_sub(1) {
+            for neighbour in network.neighbours(*leading) {
+                if let Some(antenna) = index(positions[index(neighbour.antenna)]).checked_sub(1) {
+                    let prior = overlap[neighbour.rank];
                     pairs.push((antenna, Link { place, prior, sightings: 0.0 }));
                     sizes[antenna] += 1;
                 }

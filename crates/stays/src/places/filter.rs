@@ -156,7 +156,12 @@ impl<'day> Transition<'day> {
             let mut share = usual / (usual + gap);
             if let Some(earlier) = &earlier {
                 let occupancy = |band| counts.occupancy(place, band) + OCCUPANCY_MIN * band.away;
-                share *= (occupancy(&band) / occupancy(earlier)).min(1.0);
+                // A habit calls somebody away only as far as the home is near: a guest far away stays for the night.
+                let to_home = counts
+                    .leading_antenna(place)
+                    .squared_distance(counts.leading_antenna(Month::HOME));
+                share *=
+                    1.0 - (1.0 - occupancy(&band) / occupancy(earlier)).max(0.0) / too_far(to_home);
             }
             remains[slot] = share * before.chances[slot];
             leaves[slot] = (1.0 - share) * before.chances[slot];
@@ -202,15 +207,15 @@ impl<'day> Transition<'day> {
         }
         let per_reach = (to.spacing_m + SPEED_MAX * self.gap).powi(-2);
         let mut sources = [0.0; BEAM];
-        for slot in 0..BEAM {
+        for (slot, source) in sources.iter_mut().enumerate() {
             let apart = |axis: usize| (self.coordinates[axis][slot] - to.middle.0[axis]).powi(2);
             let squared =
                 squared_way(apart(0) + apart(1) + apart(2), [self.beyond_m[slot], to.beyond_m]);
             let around = squared + spacing_squared;
             let too_fast = 1.0 + (squared * per_reach).powi(2);
-            let too_far = 1.0 + squared * LONG_TRIP_M.powi(-2);
-            let attraction = (occupancy * around + as_new_place) / (around * too_fast * too_far);
-            sources[slot] = self.leaves[slot] * attraction;
+            let attraction =
+                (occupancy * around + as_new_place) / (around * too_fast * too_far(squared));
+            *source = self.leaves[slot] * attraction;
         }
         let (mut chance, mut weighted_elapsed) = (sum(&sources), 0.0);
         if let Some(slot) = was_at {
@@ -219,7 +224,8 @@ impl<'day> Transition<'day> {
             chance += remained;
             weighted_elapsed = remained * (self.before.elapsed[slot] + self.gap);
         }
-        let chance = chance + CHANCE_MIN;
+        // `max` also replaces a NaN, so the first candidate is always kept and no frame is left as another person had it.
+        let chance = chance.max(CHANCE_MIN);
         (chance * NEGLIGIBLE >= best).then_some(Candidate {
             place,
             chance,
@@ -230,10 +236,17 @@ impl<'day> Transition<'day> {
     }
 }
 
+/// How many times less likely a trip is for its length, which is given as its square.
+#[inline]
+fn too_far(squared: f32) -> f32 {
+    1.0 + squared * LONG_TRIP_M.powi(-2)
+}
+
 /// The sum, in pairs, which the processor adds at once.
 #[inline]
-fn sum([a, b, c, d, e, f, g, h]: &[f32; BEAM]) -> f32 {
-    ((a + e) + (c + g)) + ((b + f) + (d + h))
+fn sum(values: &[f32; BEAM]) -> f32 {
+    let pair = |slot: usize| values[slot] + values[slot + BEAM / 2];
+    (pair(0) + pair(2)) + (pair(1) + pair(3))
 }
 
 /// Room for one day after another.
@@ -307,8 +320,10 @@ impl Filter {
         if let Some(antenna) = next.antenna {
             for link in counts.links(antenna) {
                 if self.is_seen_today[link.place] || counts.is_known(link.place) {
+                    // A sighting that lasts may yet make an unlikely place the likeliest.
+                    let rival = if next.last - next.first < REPEAT_MINUTES { best } else { 0.0 };
                     frame.offer(
-                        transition.candidate(link.place, counts.emission(link), best),
+                        transition.candidate(link.place, counts.emission(link), rival),
                         &mut best,
                     );
                 }

@@ -186,7 +186,12 @@ impl Town {
                 .middle(antenna)
                 .is_some_and(|middle| middle.distance_m(self.address(person)) < 3e3)
         };
-        let home = Home::of((sightings, token), (&self.network, &self.calendar), is_near);
+        let home = Home::of(
+            (sightings, token),
+            (&self.network, &self.calendar),
+            Some(self.address(person)),
+            is_near,
+        );
         Phone { sightings, home, token }
     }
 

@@ -26,13 +26,14 @@ impl Residence {
         let home = Home::of(
             (sightings, person.token),
             (ground.radio(), ground.calendar()),
+            position,
             serves_address,
         );
         // The address is more exact than any antenna. It counts only in a district that an open mast serves.
         let sector = if home.is_at_address && ground.serves(address.district) {
             address
         } else {
-            ground.sector_of(home.antenna, home.position, person.token)
+            ground.sector_of_home(&home, person.token)
         };
         Self { home, sector: (!sightings.is_empty()).then_some(sector), address }
     }

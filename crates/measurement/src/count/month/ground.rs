@@ -12,26 +12,24 @@ use vault::sighting::Sighting;
 use vault::stay::{ABROAD, LocalDay, OUTSIDE};
 use vault::{Snapshot, masts};
 
-use super::zones::Zones;
 use crate::count::derived_row::NO_SECTOR;
 
 /// 3 km: in a city, a resting phone is now and then served from so far, over many nearer masts.
 const ADDRESS_REACH_M: f32 = 3_000.0;
 
 /// The public facts that stays are read with.
-#[derive(Clone, Serialize, Deserialize)]
+#[derive(Serialize, Deserialize)]
 pub struct Ground {
     pub(super) network: Arc<Network>,
     antennas: Arc<Antennas>,
     pub(super) geography: Arc<Geography>,
     /// The loaded days, ascending.
     pub(super) days: Vec<Day>,
-    pub(super) zones: Zones,
     /// Whether the month has no addresses at all.
     pub(super) has_night_homes: bool,
     /// Built when the first month is inferred, and shared by all threads.
     #[serde(skip)]
-    layout: Arc<OnceLock<Layout>>,
+    layout: OnceLock<Layout>,
 }
 
 /// What follows from the public facts, in the forms in which it is looked up.
@@ -106,9 +104,8 @@ impl Ground {
             antennas: Arc::new(antennas),
             geography,
             days,
-            zones: Zones::default(),
             has_night_homes: false,
-            layout: Arc::default(),
+            layout: OnceLock::new(),
         }
     }
 
@@ -208,8 +205,25 @@ impl Ground {
     /// The sector of a person's place, which an antenna serves most and which was drawn at a `position`.
     ///
     /// The antenna's coverage map decides, if it has one. Otherwise it is the sector of the position, if that mast or one
-    /// beside it may count people there. So no place lies in a sector that a sensitive place has shut.
+    /// beside it may count people there. So no place lies in a sector that has no open mast.
     pub(super) fn sector_of(&self, number: u32, position: Option<Position>, token: u32) -> Spot {
+        let mast = self.antenna(number).and_then(|antenna| self.network.mast(antenna.mast));
+        self.sector_among((number, mast.map_or(&[], |mast| &mast.near)), position, token)
+    }
+
+    /// The same of a home, which lies in a sector of its own mast. Homes are kept for later months, and are withheld by
+    /// their sectors if their mast is shut by then.
+    pub(super) fn sector_of_home(&self, home: &stays::Home, token: u32) -> Spot {
+        self.sector_among((home.antenna, &[]), home.position, token)
+    }
+
+    /// A sector of an antenna's mast, or of one of some other masts.
+    fn sector_among(
+        &self,
+        (number, others): (u32, &[u32]),
+        position: Option<Position>,
+        token: u32,
+    ) -> Spot {
         let Some(antenna) = self.antenna(number) else { return Spot::NONE };
         let mast = antenna.mast;
         if self.is_outside(mast) {
@@ -218,8 +232,7 @@ impl Ground {
         let at_position = || {
             let (lat, lon) = position?.degrees();
             let sector = self.layout().atlas.position(lat, lon)?;
-            let around = &self.network.mast(mast)?.near;
-            let mut masts = std::iter::once(&mast).chain(around);
+            let mut masts = std::iter::once(&mast).chain(others);
             masts.any(|mast| self.has_share(*mast, sector)).then_some(sector)
         };
         let sector = drawn_from_map(antenna, token).or_else(at_position);
@@ -255,7 +268,7 @@ fn site(antenna: &Antenna) -> Site {
         azimuth: antenna.azimuth,
         beam_width: antenna.beam_width,
         is_small: antenna.is_small,
-        is_used: antenna.is_used,
+        is_used: antenna.is_used && !antenna.is_shut(),
     }
 }
 

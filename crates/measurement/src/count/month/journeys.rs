@@ -108,20 +108,27 @@ fn unseen_nights(journey: &[Span], ground: &Ground, token: u32) -> u16 {
     first.checked_sub(1).into_iter().chain([last + 1]).filter(is_hidden).map(|_| 1).sum()
 }
 
-/// A person's sightings, each with its day.
+/// A person's sightings at open antennas and abroad, each with its day.
 fn with_days<'all>(
     days: Days<'all>,
     ground: &'all Ground,
 ) -> impl Iterator<Item = (Day, &'all Sighting)> {
-    ground.days.iter().zip(days).flat_map(|(day, sightings)| sightings.iter().map(|it| (*day, it)))
+    let all = ground
+        .days
+        .iter()
+        .zip(days)
+        .flat_map(|(day, sightings)| sightings.iter().map(|it| (*day, it)));
+    all.filter(|(_, sighting)| ground.antenna_of(sighting).is_some())
 }
 
 /// Whether a phone is busy on the days on which it is seen.
-fn is_busy(days: Days<'_>) -> bool {
+fn is_busy(spans: &[Span]) -> bool {
     let (mut days_seen, mut half_hours) = (0, 0);
-    for sightings in days.iter().filter(|sightings| !sightings.is_empty()) {
-        let bit = |step: u16| 1_u64 << (step / (HOUR_STEPS / 2)).min(62);
-        let used = sightings.iter().map(|it| (2 * bit(it.last)).saturating_sub(bit(it.first)));
+    for day in spans.chunk_by(|one, next| one.start / DAY_STEPS == next.start / DAY_STEPS) {
+        let bit = |step: u16| 1_u64 << (step % DAY_STEPS / (HOUR_STEPS / 2));
+        let used = day.iter().map(|span| {
+            (2 * bit(span.end.max(span.start + 1) - 1)).saturating_sub(bit(span.start))
+        });
         half_hours += used.fold(0, |all, used| all | used).count_ones();
         days_seen += 1;
     }
@@ -140,7 +147,7 @@ pub(super) fn inbound(
         Some(Span::new(day, sighting, (sector != Spot::NONE).then_some(sector.short)))
     };
     let spans: Vec<Span> = with_days(days, ground).filter_map(span).collect();
-    let is_busy = is_busy(days);
+    let is_busy = is_busy(&spans);
     let goes_on = |last: &Span, next: &Span| {
         last.goes_on_to(next) && !(is_busy && last.sleeps_long_before(next))
     };
@@ -164,7 +171,7 @@ pub(super) fn outbound(
     tally: &mut Vec<(u32, u32)>,
     rows: &mut Vec<u64>,
 ) {
-    if with_days(days, ground).all(|(_, sighting)| sighting.country().is_none()) {
+    if days.iter().copied().flatten().all(|sighting| sighting.country().is_none()) {
         return;
     }
     let span = |(day, sighting): (Day, &Sighting)| Span::new(day, sighting, sighting.country());

@@ -8,6 +8,7 @@ use reference::Point;
 use vault::stay::STEP_MINUTES;
 
 use super::anchors::Anchors;
+use super::zone_members::Zones;
 use super::{Day, Ground, Piece, Spot};
 use crate::count::derived_row::{
     DerivedRow, NO_HOUR, NO_SECTOR, PASSER, RESIDENT, VISITOR, WORKER,
@@ -69,6 +70,8 @@ pub struct Life<'month> {
     pub(super) pieces: &'month [Piece],
     /// Home and work.
     pub anchors: Anchors,
+    /// The own zones that the plan names.
+    pub(super) zones: &'month Zones,
     /// The public facts.
     pub ground: &'month Ground,
 }
@@ -196,7 +199,7 @@ impl Life<'_> {
     /// Appends a packed row for each local hour of which one stay covers half or more, in order of time. Where a plan
     /// names zones, there is one for each zone of the stay.
     pub fn hours_of_stays(&self, rows: &mut Vec<u64>) {
-        let zones = &self.ground.zones;
+        let zones = self.zones;
         for stay in self.all_stays() {
             let hours =
                 stay.day.local.hour(stay.start)..=stay.day.local.hour(stay.end.saturating_sub(1));

@@ -68,8 +68,13 @@ fn living_at(mast: u16) -> Person {
     Person { token: 7, sector: sector(mast).into(), ..Person::FIRST }
 }
 
+/// With a network whose resting phones never change their antennas.
 fn derivation(view: View, form: RowForm) -> Derivation {
-    Derivation { view, form, zones: Zones::default(), learned: Arc::default() }
+    let (mut learned, overlap) = (Learned::default(), learning::Aggregate::Overlap);
+    let mut values = vec![0.0; overlap.coordinates(0)];
+    values[0] = 1e7;
+    learned.update(overlap, &learning::NoisySum { values, sigma: 0.0 }, 50);
+    Derivation { view, form, zones: Zones::default(), learned: Arc::new(learned) }
 }
 
 /// The rows of a person.
@@ -93,7 +98,8 @@ fn derived(
 /// The rows of a person with an address at mast `home`, whose days begin on Thursday, 1 October, or on `first`.
 fn rows_from(first: i8, view: View, home: u16, days: &[&str]) -> Vec<u64> {
     let ground = ground((first..).take(days.len()));
-    derived(&ground, &derivation(view, RowForm::Usual), living_at(home), days)
+    let form = if view == View::Present { RowForm::AtHours(EVERY_HOUR) } else { RowForm::Usual };
+    derived(&ground, &derivation(view, form), living_at(home), days)
 }
 
 fn rows(view: View, home: u16, days: &[&str]) -> Vec<u64> {
@@ -386,8 +392,8 @@ fn a_person_is_in_one_place_at_each_hour_and_nowhere_while_abroad() {
         rows(View::Present, 0, &[day]).into_iter().map(|it| it & !segment).collect()
     };
     assert_eq!(hours(COMMUTE), present(1, &[(0..=7, 0), (8..=17, 6), (18..=18, 9), (19..=23, 0)]));
-    assert_eq!(hours("11:35-12:25@4"), present(1, &[(0..=23, 4)]));
-    assert_eq!(hours("0:00-10:25@4 *10:30-24:00@208"), present(1, &[(0..=10, 4)]));
+    assert_eq!(hours("11:35-12:25@0"), present(1, &[(0..=23, 0)]));
+    assert_eq!(hours("0:00-10:25@0 *10:30-24:00@208"), present(1, &[(0..=10, 0)]));
     assert!(hours("").is_empty());
     assert_eq!(
         rows_from(25, View::Present, 0, &[AT_HOME]),

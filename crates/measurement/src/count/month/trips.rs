@@ -38,7 +38,7 @@ struct CountedTrip<'month> {
 impl Life<'_> {
     /// Appends the packed rows of the trips; where a plan names zones, those for each zone at either end.
     pub fn append_trips(&self, length: TripLength, rows: &mut Vec<u64>) {
-        let zones = &self.ground.zones;
+        let zones = self.zones;
         // Fractions of copies add up, from a random start.
         let mut owed =
             f32::from(u16::try_from(coin(self.token, 1 << 26) % 1_000).unwrap_or_default()) / 1e3;

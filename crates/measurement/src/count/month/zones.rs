@@ -4,55 +4,11 @@
 //! a plan only filters by count as one place, so that a row in two of them counts once.
 //! Proof: ../tally.md. Source: products §10.
 
-use std::collections::BTreeMap;
-
 use publication::dimension::{Dimension, Role};
-use serde::{Deserialize, Serialize};
 
 use super::rows::{Life, VISIT_GAP_STEPS_MAX, row_of_time};
 use super::{Piece, Spot};
 use crate::count::derived_row::{DerivedRow, PASSER, RESIDENT, VISITOR, WORKER};
-use planning::plan::PrivatePlan;
-
-/// The zones that have each sector.
-type Members = BTreeMap<usize, Vec<u16>>;
-
-/// The zones of the first and the second place of a row; `None` where a plan reads the sector.
-#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct Zones(pub(super) [Option<Members>; 2]);
-
-impl Zones {
-    /// The zones that a plan names.
-    pub fn of(plan: &PrivatePlan) -> Self {
-        let members = |dimension: Dimension| {
-            let is_grouped = plan.families.iter().any(|it| it.rows.contains(&dimension));
-            let (mut members, mut first) = (Members::new(), None);
-            for (number, zone) in plan.zones(dimension) {
-                let number = if is_grouped { number } else { *first.get_or_insert(number) };
-                for sector in zone.members() {
-                    let own = members.entry(sector).or_default();
-                    own.extend((own.last() != Some(&number)).then_some(number));
-                }
-            }
-            plan.names(dimension).then_some(members)
-        };
-        let first = members(Dimension::Zone).or_else(|| members(Dimension::OriginZone));
-        Self([first, members(Dimension::DestinationZone)])
-    }
-
-    /// Whether the first place of a row is a zone.
-    pub const fn are_named(&self) -> bool {
-        self.0[0].is_some()
-    }
-
-    /// What stands for a sector at one of a row's two places: itself, or its zones.
-    pub fn at<'own>(&'own self, place: usize, sector: &'own Spot) -> &'own [u16] {
-        match &self.0[place] {
-            Some(members) => members.get(&sector.position()).map_or(&[], Vec::as_slice),
-            None => std::slice::from_ref(&sector.short),
-        }
-    }
-}
 
 impl Life<'_> {
     /// Gives `each` every time in a zone, with its row: its pieces of one day, with at most 30 minutes between them.
@@ -61,7 +17,7 @@ impl Life<'_> {
         seen: &mut Vec<(u32, u32)>,
         mut each: impl FnMut(&Piece, DerivedRow),
     ) {
-        let zones = &self.ground.zones;
+        let zones = self.zones;
         seen.clear();
         for (at, piece) in (0..).zip(self.pieces) {
             seen.extend(zones.at(0, &piece.sector).iter().map(|it| (u32::from(*it), at)));
@@ -88,8 +44,8 @@ impl Life<'_> {
 
     /// What a zone is to the person during a piece; a stay at the home or workplace counts as such in any zone.
     pub(super) fn segment_in(&self, zone: u16, piece: &Piece) -> u8 {
-        let (anchors, ground) = (&self.anchors, self.ground);
-        let is_in = |sector: Spot| ground.zones.at(0, &sector).contains(&zone);
+        let anchors = &self.anchors;
+        let is_in = |sector: Spot| self.zones.at(0, &sector).contains(&zone);
         if is_in(anchors.home_sector()) || piece.is_stay() && piece.is_at_home() {
             RESIDENT
         } else if anchors.work.is_some_and(|it| is_in(it.sector))

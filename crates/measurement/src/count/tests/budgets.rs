@@ -13,6 +13,7 @@ use reference::Geography;
 use tempfile::TempDir;
 
 use crate::count::derived_row::DerivedRow;
+use crate::count::layout;
 use crate::count::row_map::{Detail, RowMap, numbered, presence_cell};
 use crate::count::{Person, Sealed, Tally, TallySpec};
 use crate::release::tests::receipt;
@@ -98,7 +99,15 @@ fn counted(plan: &PrivatePlan, people: u32, seed: u64) -> Sealed {
             .flat_map(|map| ways.iter().map(move |way| (map, *way)))
             .map(|(map, way)| row(plan, map, way, &mut rng))
             .collect();
-        tally.add(person, &rows.iter().copied());
+        // A third of commuters stand for one more.
+        let unseen = if token % 3 == 0 { 1.0 } else { 0.0 };
+        let weighted = |row: &u64| match plan.view {
+            View::Routine => {
+                DerivedRow::unpack(*row).standing_for(unseen, &layout::UNSEEN_OF_ROUTINE).pack()
+            }
+            _ => *row,
+        };
+        tally.add(person, &rows.iter().map(weighted));
     }
     Sealed::of_counters(tally.into_counters())
 }
@@ -156,6 +165,5 @@ fn every_published_cell_of_commuters_has_its_headcount() {
                 / table.figures.iter().map(|figure| figure.people).sum::<u64>(),
         );
     }
-    // The seldom seen third weighs 1 + 0.07 × 3.97², which adds 37 % in all, and 4 % are hidden near their homes.
-    assert!(factors.iter().all(|factor| factor.abs_diff(1_407) < 60), "{factors:?}");
+    assert!(factors.iter().all(|factor| factor.abs_diff(1_333) < 60), "{factors:?}");
 }

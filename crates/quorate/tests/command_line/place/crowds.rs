@@ -18,20 +18,24 @@ fn footfall_weighs_who_was_seldom_seen_and_its_quorum_is_of_those_who_were() {
         .replace("\"0.0006", "\"0.05")
         .replace("\"0.0012", "\"0.05");
     std::fs::write(policy, prices).unwrap();
-    // On a Saturday, 1,000 are seen once in Leeds and 49 in Bristol. Each is silent for most of that day,
-    // and stands for six to eight people.
+    // On a Saturday, 1,000 are seen in Leeds at 13:00 and 14:00, and 49 in Bristol. The stays last an hour or more, and
+    // the silences around them eight and ten. So each stands for more than one, and for ten at most.
     let day = |person| {
-        night(person, 0).into_iter().chain([seen(person, 13, 1 + usize::from(person >= 1_000))])
+        let town = 1 + usize::from(person >= 1_000);
+        night(person, 0).into_iter().chain([13, 14].map(|hour| seen(person, hour, town)))
     };
     load(&world, date(2026, 3, 7), 1_049, (0..1_049).flat_map(day));
     let rows = published(release(&world, ("footfall", "2026-03"), "data.csv"));
     assert!(rows.iter().all(|row| !row["present_in"].starts_with(['M', 'B'])), "{rows:?}");
-    // The mast's tile gives three quarters of them to LS1.
+    // The mast stands in LS1, and most of its people are placed there.
     for (table, sum) in [("district", "average_day"), ("district_day", "rows")] {
         let row =
             rows.iter().find(|row| row["level"] == table && row["present_in"] == "LS1").unwrap();
         let [seen, all] = ["people", sum].map(|column| row[column].parse::<u32>().unwrap());
-        assert!((550..1_000).contains(&seen) && (5 * seen..10 * seen).contains(&all), "{row:?}");
+        assert!(
+            (500..1_050).contains(&seen) && (6 * seen / 5..10 * seen).contains(&all),
+            "{row:?}"
+        );
     }
 }
 
