@@ -15,6 +15,7 @@ mod floating_point;
 mod footprint;
 mod headcounts;
 mod hidden_cells;
+mod learned_values;
 mod membership_of_places;
 mod membership_of_sites;
 mod objection;
@@ -50,6 +51,7 @@ pub const OF_NOISE: &[Attack] = &[
     trajectories::ATTACK,
     everybody_else::ATTACK,
     trips::ATTACK,
+    learned_values::ATTACK,
     across_products::ATTACK,
     own_areas::ATTACK,
     footprint::ATTACK,

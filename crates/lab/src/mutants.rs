@@ -18,8 +18,8 @@ fn played(attacks: &[&str], overspent: u64) -> Report {
 
 #[test]
 fn half_the_noise_is_caught() {
-    let report = played(&["everybody-else", "averaging", "trips"], 4);
-    assert_eq!(report.rows(Verdict::BoundPassed).count(), 3);
+    let report = played(&["everybody-else", "averaging", "trips", "learned-values"], 4);
+    assert_eq!(report.rows(Verdict::BoundPassed).count(), 4);
 }
 
 #[test]

@@ -6,7 +6,9 @@
 use std::path::Path;
 
 use fastrand::Rng;
-use privacy::{CellLimit, DiscreteGaussian, Entropy, Floor, OutOfRange, Quorum, Rho, Variance};
+use privacy::{
+    CellLimit, ClippedVector, DiscreteGaussian, Entropy, Floor, OutOfRange, Quorum, Rho, Variance,
+};
 
 use crate::engine::{Engine, Sheet, Source};
 pub use crate::error::LabError;
@@ -129,6 +131,17 @@ impl<'entropy> Lab<'entropy> {
         counts.iter().map(draw).collect()
     }
 
+    /// A sum of vectors with the noise that a price buys for vectors of a norm.
+    pub(crate) fn noisy_sum(
+        &mut self,
+        sum: &[i32],
+        (norm, rho): (u32, Rho),
+    ) -> Result<Vec<f64>, LabError> {
+        let mechanism = ClippedVector::new(norm, self.really_spent(rho)?)?;
+        let sum: Vec<i64> = sum.iter().copied().map(i64::from).collect();
+        Ok(mechanism.release(&sum, self.entropy)?.into_iter().map(signed).collect())
+    }
+
     /// Each count as the kernel's gate lets it pass, at δ = 10⁻¹², or not.
     pub(crate) fn shown(
         &mut self,
@@ -144,7 +157,10 @@ impl<'entropy> Lab<'entropy> {
     }
 
     fn spent(&self, noise: Noise) -> Result<Noise, OutOfRange> {
-        let nano = noise.rho.nano().saturating_mul(self.overspent).min(Rho::MAX.nano());
-        Ok(Noise { rho: Rho::from_nano(nano)?, ..noise })
+        Ok(Noise { rho: self.really_spent(noise.rho)?, ..noise })
+    }
+
+    fn really_spent(&self, stated: Rho) -> Result<Rho, OutOfRange> {
+        Rho::from_nano(stated.nano().saturating_mul(self.overspent).min(Rho::MAX.nano()))
     }
 }

@@ -29,6 +29,7 @@ mod questions {
     mod incident;
     mod inference;
     mod kinds;
+    mod learning;
     mod night_homes;
     mod oracle;
     mod ordinary;

@@ -134,7 +134,7 @@ fn intruders(facts: Facts<'_>) -> Section {
             (
                 "Somebody who knows everybody else",
                 &strongest,
-                "canaries two-worlds everybody-else one-run",
+                "canaries two-worlds everybody-else one-run learned-values",
             ),
         ],
     )

@@ -69,12 +69,12 @@ impl People {
         Self { sites: sites.into_iter().collect(), ..self }
     }
 
-    /// The same people, who are seen for 30 minutes at each of these masts, one an hour from `first` o'clock.
+    /// The same people, who are seen for 36 minutes at each of these masts, one an hour from `first` o'clock.
     ///
-    /// They slept at the first and end the day at the last. No silence is longer than its trip takes,
-    /// so that every stay and trip is known.
+    /// They slept at the first and end the day at the last. No silence is longer than its trip takes, and no time at a
+    /// mast is as short as driving past it, so that every stay and trip is known.
     pub fn staying(self, first: usize, masts: impl IntoIterator<Item = usize>) -> Self {
-        let stay = |(mast, hour): (usize, usize)| [(60 * hour + 5, mast), (60 * hour + 35, mast)];
+        let stay = |(mast, hour): (usize, usize)| [(60 * hour, mast), (60 * hour + 36, mast)];
         let seen: Vec<(usize, usize)> = masts.into_iter().zip(first..).flat_map(stay).collect();
         let night = seen.first().into_iter().flat_map(|it| [(60, it.1), (4 * 60, it.1)]);
         let evening = seen.last().map(|it| (24 * 60 - 5, it.1));
@@ -83,9 +83,9 @@ impl People {
 }
 
 impl Map {
-    /// Up to 99 districts with a mast each, so far apart that no two masts are neighbours.
+    /// Up to 99 districts with a mast each, 16 km apart: the model of stays lets no two of them serve one place.
     pub fn grid(places: usize) -> Self {
-        let at = |place: usize| [place % 8, place / 8].map(|it| 12.0 * real(it));
+        let at = |place: usize| [place % 8, place / 8].map(|it| 16.0 * real(it));
         let sector = |district| Sector { district, at: at(district), residents: None };
         Self { sectors: (0..places).map(sector).collect(), masts: (0..places).map(at).collect() }
     }

@@ -49,7 +49,7 @@ fn plans_and_seeded_releases_of_a_stored_folder_are_frozen() {
     let session = QuerySession::open(&run, &cache, database, Partner::operator()).unwrap();
     let hash = |plan: &PrivatePlan| short(&plan.hash().unwrap());
     let release = |plan: &PrivatePlan| -> (String, Publication) {
-        let made = super::replay::run(plan, &snapshot, &|_| None).0;
+        let made = super::replay::run(plan, &snapshot, &|_| None).published;
         let (cells, table) = (made.manifest.cells_released, short(&made.sheet.to_csv().unwrap()));
         (format!("{} {table} {cells}", hash(plan)), made)
     };

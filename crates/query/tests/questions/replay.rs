@@ -9,6 +9,7 @@
 
 mod worlds;
 
+use std::cell::{Cell, RefCell};
 use std::collections::BTreeSet;
 use std::fmt::Write;
 
@@ -16,8 +17,8 @@ use datafusion::functions_aggregate::all_default_aggregate_functions;
 use engine::publish;
 use engine::run::{Due, Partner, Program, Run};
 use ledger::{ChargeRequest, CheckpointSigner, Ledger, PlanHash};
-use measurement::count::{Counting, bound_and_count, count_here};
-use measurement::release::{release, release_after_totals, release_calibrated};
+use measurement::count::{Stage, bound_and_count, count_here};
+use measurement::release::{release, release_after_learning, release_after_totals};
 use planning::plan::PrivatePlan;
 use planning::product;
 use privacy::consistency::Stretch;
@@ -33,14 +34,11 @@ use self::worlds::{WORLDS, Worlds, policy_of};
 /// The result that a draw is forced to have, by its number; none leaves it to the seed.
 type Forced<'own> = &'own dyn Fn(usize) -> Option<i128>;
 
-/// Two for each of 16 groups, and four of density.
-const CALIBRATION_DRAWS: usize = 36;
-
 /// A generator that records draws, and forces their results.
 struct Tape<'own> {
     entropy: SeededEntropy,
     forced: Forced<'own>,
-    draws: Vec<Draw>,
+    draws: &'own RefCell<Vec<Draw>>,
 }
 
 impl Entropy for Tape<'_> {
@@ -49,20 +47,25 @@ impl Entropy for Tape<'_> {
     }
 
     fn replayed(&mut self, draw: Draw) -> i64 {
-        let forced = (self.forced)(self.draws.len());
+        let forced = (self.forced)(self.draws.borrow().len());
         let noise = forced.map_or(draw.noise, |it| i64::try_from(it - draw.exact).unwrap());
-        self.draws.push(Draw { noise, ..draw });
+        self.draws.borrow_mut().push(Draw { noise, ..draw });
         noise
     }
 }
 
-/// Counts, charges and draws a plan as the executor does; returns what is published, the draws, and the factors before
-/// any rounding.
-pub(super) fn run(
-    plan: &PrivatePlan,
-    snapshot: &Snapshot,
-    forced: Forced<'_>,
-) -> (Publication, Vec<Draw>, Vec<Stretch>) {
+/// What a plan published, and how.
+pub(super) struct Replayed {
+    pub published: Publication,
+    draws: Vec<Draw>,
+    /// How many of the first draws the model of stays learned from.
+    learning_draws: usize,
+    /// Before any rounding.
+    factors: Vec<Stretch>,
+}
+
+/// Counts, charges and draws a plan as the executor does.
+pub(super) fn run(plan: &PrivatePlan, snapshot: &Snapshot, forced: Forced<'_>) -> Replayed {
     let folder = TempDir::new().unwrap();
     let signer = CheckpointSigner::new("replay", &[1; 32]).unwrap();
     let mut ledger =
@@ -80,34 +83,50 @@ pub(super) fn run(
     let receipt = ledger.charge(request, "2026-11-01T00:00:00Z").unwrap();
     let key = BoundingKey::from_bytes([7; 16]);
     let count = |plan: &PrivatePlan| bound_and_count(plan, snapshot, key, (1, None));
-    let mut tape = Tape { entropy: SeededEntropy::new(1), forced, draws: Vec::new() };
+    let (draws, learning_draws) = (RefCell::default(), Cell::new(0));
+    let mut tape = Tape { entropy: SeededEntropy::new(1), forced, draws: &draws };
+    let mut counted_with = Stage::default();
     let released = match plan.coarse_totals() {
         Some(totals) => {
             release_after_totals(plan, count(&totals).unwrap(), receipt, count, &mut tape)
         }
         None if plan.calibration_rho().is_some() => {
-            let count = |counting| count_here((plan, counting), snapshot, key, (1, None));
-            let thinning = (count(Counting::Thinning).unwrap(), snapshot.stays.days.len());
-            let count = |constants| count(Counting::Cells(constants)).map(Some);
-            release_calibrated(plan.clone(), thinning, receipt, count, &mut tape)
+            let count = |stage: Stage| {
+                // The cells are counted last, so all draws before their count are of learning.
+                learning_draws.set(draws.borrow().len());
+                count_here((plan, stage), snapshot, key, (1, None)).map(Some)
+            };
+            let first = (count(Stage::first_round()).unwrap().unwrap(), snapshot.stays.days.len());
+            let learned = release_after_learning(plan.clone(), first, receipt, count, &mut tape);
+            learned.map(|(released, stage)| {
+                counted_with = stage;
+                released
+            })
         }
         None => release(plan.clone(), count(plan).unwrap(), receipt, &mut tape),
     };
     let released = released.unwrap();
-    let manifest = publish::manifest(&released, "replay", "", "").unwrap();
+    let mut manifest = publish::manifest(&released, "replay", "", "").unwrap();
+    counted_with.record_in(&mut manifest);
     let mut sheet = publish::sheet(&released);
     sheet.missing = snapshot.missing(plan.view);
     let metrics = publish::metrics(&released.plan, &sheet, &manifest);
     let factors = released.tables.into_iter().chain(released.others).flat_map(|it| it.factors);
     let path = folder.path().to_owned();
-    (Publication { path, manifest, sheet, metrics }, tape.draws, factors.collect())
+    Replayed {
+        published: Publication { path, manifest, sheet, metrics },
+        draws: draws.into_inner(),
+        learning_draws: learning_draws.get(),
+        factors: factors.collect(),
+    }
 }
 
 /// What a plan publishes if every draw is zero; it takes a few runs, since a result decides what is drawn next.
 pub(super) fn without_noise(plan: &PrivatePlan, snapshot: &Snapshot) -> Publication {
     let mut earlier: Vec<Draw> = Vec::new();
     loop {
-        let (published, draws, _) = run(plan, snapshot, &|at| earlier.get(at).map(|it| it.exact));
+        let Replayed { published, draws, .. } =
+            run(plan, snapshot, &|at| earlier.get(at).map(|it| it.exact));
         if draws.iter().all(|it| it.noise == 0) {
             return published;
         }
@@ -117,7 +136,7 @@ pub(super) fn without_noise(plan: &PrivatePlan, snapshot: &Snapshot) -> Publicat
 
 /// The exact number behind each draw of a plan.
 pub(super) fn exact_draws(plan: &PrivatePlan, snapshot: &Snapshot) -> Vec<i128> {
-    run(plan, snapshot, &|_| Some(0)).1.into_iter().map(|it| it.exact).collect()
+    run(plan, snapshot, &|_| Some(0)).draws.into_iter().map(|it| it.exact).collect()
 }
 
 /// What the difference between two runs cost, as a share of `price`.
@@ -142,7 +161,7 @@ fn counts_alone(plan: &PrivatePlan, forced: Forced<'_>) -> Option<(Rho, usize)> 
     }
     let price = counts.cost().unwrap().rho;
     let has_both = price != Rho::ZERO && price != plan.cost().unwrap().rho;
-    has_both.then(|| (price, run(&counts, &WORLDS.whole, forced).1.len()))
+    has_both.then(|| (price, run(&counts, &WORLDS.whole, forced).draws.len()))
 }
 
 /// Replays a plan on every neighbour; returns what it published, and the largest share of a price that somebody paid.
@@ -157,17 +176,18 @@ fn check_on(
     neighbours: &[Snapshot],
     forced: Forced<'_>,
 ) -> (Publication, f64) {
-    let (published, draws, factors) = run(plan, &WORLDS.whole, forced);
+    let Replayed { published, draws, learning_draws: calibrated, factors } =
+        run(plan, &WORLDS.whole, forced);
     let same = |at: usize| draws.get(at).map(|it| it.exact + i128::from(it.noise));
     let price = plan.cost().unwrap().rho;
     // A calibration is drawn first, and paid for by the sums.
-    let (of_calibration, calibrated) =
-        plan.calibration_rho().map_or((Rho::ZERO, 0), |it| (it, CALIBRATION_DRAWS));
+    let of_calibration = plan.calibration_rho().unwrap_or(Rho::ZERO);
     let counts = counts_alone(plan, &|at| same(at + calibrated));
     let (of_counts, first) = counts.map_or((price, draws.len()), |it| (it.0, it.1 + calibrated));
     let variances = |draws: &[Draw]| draws.iter().map(|it| it.variance).collect::<Vec<_>>();
     let shares = neighbours.iter().map(|neighbour| {
-        let (again, others, theirs) = run(plan, neighbour, &same);
+        let Replayed { published: again, draws: others, factors: theirs, .. } =
+            run(plan, neighbour, &same);
         assert!(variances(&draws) == variances(&others), "{name}: the draws depend on the rows");
         assert!(factors == theirs, "{name}: a factor depends on the rows");
         assert_eq!(published.manifest, again.manifest, "{name}: the manifest depends on the rows");
@@ -273,7 +293,7 @@ fn no_person_pays_more_for_rescaling_than_is_charged() {
         3..=12 => Some(0),
         _ => None,
     };
-    assert!(run(&plan, &WORLDS.whole, &histogram).2.iter().any(|it| it.factor > 1.0));
+    assert!(run(&plan, &WORLDS.whole, &histogram).factors.iter().any(|it| it.factor > 1.0));
     check_on("rescaling", &plan, &WORLDS.neighbours, &histogram);
 }
 
@@ -427,7 +447,7 @@ fn what_noise_hides_stays_hidden_and_is_paid_for_once() {
 fn the_replay_notices_more_than_one_person() {
     let plan = WORLDS.policy.plan("residents", &WORLDS.whole, None).unwrap();
     let fewer = Snapshot { excluded: (0..10).collect(), ..WORLDS.whole.clone() };
-    let [all, fewer] = [&WORLDS.whole, &fewer].map(|it| run(&plan, it, &|_| Some(0)).1);
+    let [all, fewer] = [&WORLDS.whole, &fewer].map(|it| run(&plan, it, &|_| Some(0)).draws);
     assert!(paid(plan.cost().unwrap().rho, &all, &fewer) > 2.0);
 }
 
