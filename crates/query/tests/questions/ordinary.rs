@@ -4,7 +4,7 @@ use engine::run::Run;
 use query::{Database, Notices, QuerySession, SnapshotCache};
 use vault::clock::Clock;
 
-use super::readers::{READERS, nearly_exact};
+use super::readers::{READERS, nearly_exact, nearly_exact_in, with_little_noise};
 use super::towns::TOWNS;
 use super::world::{Operator, partner};
 use crate::door::World;
@@ -84,18 +84,23 @@ fn a_relative_date_is_the_same_question_as_its_value() {
 
 #[test]
 fn the_lengths_of_stays_and_trips_agree_with_their_bands_and_their_median() {
-    let number = |sql: &str| text(&TOWNS, sql).parse::<f64>().unwrap();
-    let rows = |from: &str| number(&format!("SELECT COUNT(*) FROM {from}"));
-    let (long, banded) =
-        (rows("stay WHERE minutes >= 480"), rows("stay WHERE dwell = '8 h or more'"));
-    assert!((long / banded - 1.0).abs() < 0.03, "{long} {banded}");
     for view in ["stay", "trip", "located_visit"] {
-        let ends =
-            text(&TOWNS, &format!("SELECT lo(MEDIAN(minutes)), hi(MEDIAN(minutes)) FROM {view}"));
-        let (low, high) = ends.split_once(' ').unwrap();
+        // In one folder, the first answer learns from the network for all that follow.
+        let operator = with_little_noise(&TOWNS);
+        let first_row = |sql: &str| nearly_exact_in(&operator, sql).unwrap().remove(0);
+        let rows = |from: &str| {
+            first_row(&format!("SELECT COUNT(*) FROM {from}"))[0].parse::<f64>().unwrap()
+        };
         let half = 0.48 * rows(view);
-        assert!(rows(&format!("{view} WHERE minutes >= {low}")) > half, "{view}: {ends}");
-        assert!(rows(&format!("{view} WHERE minutes <= {high}")) > half, "{view}: {ends}");
+        let ends =
+            first_row(&format!("SELECT lo(MEDIAN(minutes)), hi(MEDIAN(minutes)) FROM {view}"));
+        assert!(rows(&format!("{view} WHERE minutes >= {}", ends[0])) > half, "{view}: {ends:?}");
+        assert!(rows(&format!("{view} WHERE minutes <= {}", ends[1])) > half, "{view}: {ends:?}");
+        if view == "stay" {
+            let (long, banded) =
+                (rows("stay WHERE minutes >= 480"), rows("stay WHERE dwell = '8 h or more'"));
+            assert!((long / banded - 1.0).abs() < 0.03, "{long} {banded}");
+        }
     }
 }
 

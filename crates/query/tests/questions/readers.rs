@@ -67,9 +67,19 @@ pub static READERS: LazyLock<World> = LazyLock::new(|| {
 
 /// The rows of a statement on a copy of a world, without intervals and with little noise.
 pub fn nearly_exact(world: &World, sql: &str) -> Result<Vec<Vec<String>>> {
+    nearly_exact_in(&with_little_noise(world), sql)
+}
+
+/// A copy of a world whose questions pay a high price.
+pub fn with_little_noise(world: &World) -> Operator {
     let mut operator = Operator::copy(&world.instance).with_reserve("100");
     operator.policy.caps.rho = operator.policy.reserve.rho;
     operator.policy.questions.rho = "8".parse().unwrap();
+    operator
+}
+
+/// The rows of a statement without intervals.
+pub fn nearly_exact_in(operator: &Operator, sql: &str) -> Result<Vec<Vec<String>>> {
     operator.in_session(|session| {
         session.planner.intervals = false;
         Ok(session.answer(&session.decide(sql)?)?.rows.iter().flat_map(rows).collect())

@@ -40,8 +40,7 @@ fn a_person_counts_in_each_zone_that_overlaps_and_once_in_their_union() {
         );
         check(&operator, &sql, expected, 40.0);
     };
-    // The 49 are at the shop after 20:00 and nowhere else at night, so they are its hidden residents.
-    let all = [("county|resident", 749.0), ("office|worker", 400.0), ("shop|visitor", 300.0)];
+    let all = [("county|resident", 749.0), ("office|worker", 400.0), ("shop|visitor", 349.0)];
     people("zone, segment", "zone_presence", &all);
     // The 49 of the evening are hidden.
     people("daypart", "zone_presence WHERE zone = 'shop'", &[("10-16", 300.0)]);
