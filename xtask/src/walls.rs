@@ -30,10 +30,7 @@ const NEVER: [(&str, &str); 27] = [
     ("error", "quorate- arrow datafusion tokio"),
     ("privacy", "quorate- arrow datafusion tokio jiff"),
     ("reference", "quorate- arrow datafusion tokio"),
-    (
-        "stays",
-        "quorate-vault quorate-privacy quorate-publication quorate-simulator arrow tokio",
-    ),
+    ("stays", "quorate-vault quorate-privacy quorate-publication quorate-simulator arrow tokio"),
     ("register", "quorate- tlog_tiles signed_note tokio"),
     ("verifier", "quorate-engine quorate-witness tokio"),
     ("witness", "quorate-ledger quorate-privacy quorate-engine arrow datafusion"),

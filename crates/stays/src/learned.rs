@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::kind::{Kind, Way};
 use crate::lengths::{ByLength, CLASSES, middle, width};
 use crate::numbers::{float, floor, index, quantile};
 use crate::parameters::{
@@ -9,7 +10,7 @@ use crate::parameters::{
     PRIOR_PASSES, PRIOR_PASSES_BY_WAY, PRIOR_SAME_ANTENNA, PRIOR_SLOWNESS, PRIOR_STAY_MINUTES,
     PRIOR_UNSEEN_SCALE,
 };
-use crate::runs::{Kind, Way};
+use crate::unseen_scale::UnseenScale;
 
 /// The edges of the classes of ranks among an antenna's neighbours, each about half as much again as the last.
 const RANK_EDGES: [usize; 9] = [1, 2, 3, 5, 8, 12, 18, 27, 41];
@@ -38,21 +39,6 @@ pub fn half_hours_at(position: f32) -> f32 {
 
 pub fn use_class(half_hours: f32) -> usize {
     floor(float(USE_CLASSES) + 2.0 * (half_hours / 48.0).log2()).min(USE_CLASSES - 1)
-}
-
-/// For each measure, the share of what the weights add that is counted.
-#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
-pub struct UnseenScale {
-    /// Of stays, and of the visitors of a day.
-    pub visits: f32,
-    /// Of the visitors at an hour.
-    pub hours: f32,
-    /// Of the different visitors of several days.
-    pub visitors: f32,
-    /// Of trips.
-    pub trips: f32,
-    /// Of commuters.
-    pub commuters: f32,
 }
 
 /// What depends on the network. Every value is the prior, or follows from noisy sums alone.

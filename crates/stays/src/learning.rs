@@ -17,9 +17,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::calendar::Calendar;
 use crate::learned::Learned;
+use crate::model::places::Place;
 use crate::model::{Model, Phone};
 use crate::network::Network;
-use crate::places::Place;
 
 /// One pass over the people.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

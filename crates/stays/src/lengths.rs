@@ -5,8 +5,8 @@
 //! the distribution of lengths of its kind. One sighting between two silences of an hour has five times as much room for
 //! a stay of 15 minutes as for a pass of 3. Between sightings 5 minutes away it has room for the pass alone.
 
+use crate::kind::Kind;
 use crate::parameters::{LENGTH_EDGES, STAY_MINUTES_MIN};
-use crate::runs::Kind;
 
 /// The classes of length.
 pub const CLASSES: usize = LENGTH_EDGES.len() - 1;

@@ -1,18 +1,26 @@
 //! The steps of the model in their order, and what goes in and comes out.
 
+pub mod home;
+pub mod places;
+pub mod runs;
+pub mod stays;
+mod times;
+pub mod trips;
+pub mod workplace;
+
 use std::sync::Arc;
 
+use self::home::Home;
+use self::places::{Place, PlaceSampler};
+use self::runs::{Pass, Run};
+use self::stays::Stay;
+use self::trips::Trip;
+use self::workplace::Workplace;
 use crate::calendar::{Calendar, Clock};
-use crate::home::Home;
 use crate::learned::Learned;
+use crate::lengths;
 use crate::network::Network;
 use crate::numbers::Dice;
-use crate::places::{Place, PlaceSampler};
-use crate::runs::{self, Pass, Run};
-use crate::stays::{self, Stay};
-use crate::trips::{self, Trip};
-use crate::workplace::Workplace;
-use crate::{lengths, times};
 
 /// Events at one antenna, each under ten minutes after the last.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -3,7 +3,7 @@
 //! Times are in minutes and distances in metres. A *spacing* is the mean distance from an antenna to the three nearest
 //! other masts. A *band* is three hours of one date, and counts once however many sightings it has.
 
-use crate::learned::UnseenScale;
+use crate::unseen_scale::UnseenScale;
 
 // Definitions. They are those of docs/definitions.md.
 

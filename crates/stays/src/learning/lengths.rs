@@ -6,12 +6,12 @@
 
 use super::histogram;
 use super::{NoisySum, Vector};
+use crate::kind::Kind;
 use crate::learned::{Learned, normalised, prior_lengths};
 use crate::lengths::{ByLength, CLASSES, Censoring, middle, width};
 use crate::model::Month;
 use crate::numbers::float;
 use crate::parameters::PRIOR_SIGMAS;
-use crate::runs::Kind;
 
 /// The edges of the classes of spans and of slack, in minutes. The last class of each also has all that is longer.
 const SPAN_EDGES: [f32; 8] = [0.0, 2.5, 12.5, 27.5, 62.5, 155.0, 340.0, 600.0];

@@ -9,10 +9,10 @@ use super::radio::{HALF_HOUR_STEPS, half_hours_a_day};
 use super::{NoisySum, Vector};
 use crate::calendar::Calendar;
 use crate::learned::{Learned, half_hours_at};
+use crate::model::places::Place;
 use crate::model::{Model, Month, Phone, Sighting};
 use crate::numbers::{Decision, Dice, float, quantile};
 use crate::parameters::{PRIOR_UNSEEN_SCALE_SPREAD, THINNED_KEEPS_MAX, THINNED_SHARE};
-use crate::places::Place;
 
 /// Visits, their hours, different visitors, trips and commuters.
 const MEASURES: usize = 5;

@@ -3,11 +3,12 @@
 use super::histogram::{self, STATED_FROM_SIGMAS};
 use super::{NoisySum, Vector};
 use crate::calendar::step_of;
+use crate::kind::Kind;
 use crate::learned::Learned;
+use crate::model::runs::Run;
 use crate::model::{Context, Month};
 use crate::numbers::{float, floor, quantile};
 use crate::parameters::PRIOR_SLOWNESS;
-use crate::runs::{Kind, Run};
 
 /// The classes of slowness; each is √2 times the last, and the prior lies in their middle.
 const SLOWNESS_CLASSES: usize = 8;

@@ -45,7 +45,8 @@ pub fn find(month: &mut Month, context: &crate::model::Context) {
                     // Between two stays there may be time for others that were not seen.
                     let gap = crate::numbers::float(to.start - from.end) * f32::from(STEP_MINUTES);
                     let seen = (runs[to.runs[0] - 1].last - runs[from.runs[1] + 1].first).max(0.0);
-                    let minutes = gap.min(seen + crate::times::travel_minutes(metres, context));
+                    let minutes =
+                        gap.min(seen + crate::model::times::travel_minutes(metres, context));
                     trips.push(Trip { origin, metres, minutes, unseen: pair - 1.0, weight: 1.0 });
                 }
                 Some(_) => correction += pair,

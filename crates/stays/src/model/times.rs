@@ -5,11 +5,11 @@
 //! 3. Two stays at one place become one, unless the person was seen elsewhere for half an hour between them.
 
 use crate::calendar::step_of;
+use crate::model::runs::Run;
+use crate::model::stays::Stay;
 use crate::model::{Context, Month};
 use crate::numbers::{Decision, Dice};
 use crate::parameters::{STAY_MINUTES_MIN, STEP_MINUTES, STOP_MINUTES};
-use crate::runs::Run;
-use crate::stays::Stay;
 
 /// The usual minutes of a trip of so many metres.
 pub fn travel_minutes(metres: f32, context: &Context) -> f32 {

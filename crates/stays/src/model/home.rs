@@ -120,7 +120,7 @@ impl Home {
 /// The use of each antenna, ascending by its number.
 fn uses(sightings: &[Sighting], calendar: &Calendar) -> Vec<Use> {
     let mut uses: Vec<Use> = Vec::new();
-    let parts: Vec<Sighting> = crate::places::cut_at_bands(sightings, calendar).collect();
+    let parts: Vec<Sighting> = crate::model::places::cut_at_bands(sightings, calendar).collect();
     for band in parts.chunk_by(|one, next| next.first < calendar.band_end(one.first)) {
         let (step, share) = (band[0].first, 1.0 / float(band.len()));
         let (day, hour) = (calendar.day(step), calendar.hour(step));

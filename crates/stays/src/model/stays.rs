@@ -7,10 +7,10 @@
 
 use crate::calendar::step_of;
 use crate::lengths::{Censoring, Lengths};
+use crate::model::runs::{Pass, Run};
 use crate::model::{Context, Month};
 use crate::numbers::{Decision, Dice, draw as choose, float};
 use crate::parameters::{STAY_MINUTES_MIN, WEIGHT_MAX, WORK_MINUTES_MIN};
-use crate::runs::{Pass, Run};
 
 /// The proposals among which a stay's times are drawn.
 const PROPOSALS: usize = 6;
