@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::kind::{Kind, Way};
 use crate::lengths::{ByLength, CLASSES, middle, width};
+use crate::network::Antenna;
 use crate::numbers::{float, floor, index, quantile};
 use crate::parameters::{
     LENGTH_EDGES, NEIGHBOURS, PRIOR_HALF_HOURS, PRIOR_INERTIA, PRIOR_LENGTH_SPREAD, PRIOR_PACE,
@@ -60,16 +61,21 @@ pub struct Learned {
     pub(crate) root_of_spacing: f32,
     /// For each kind of run, the chance of each class of length.
     pub(crate) lengths: [ByLength; Kind::COUNT],
-    /// A letter for each mast of the month, as far as any differs from the usual one: see [`Self::stopping_at`].
-    pub(crate) stopping: String,
+    /// A letter for each district that has a mast in the month, up to the last with a level: see [`Self::stopping_at`].
+    pub(crate) stopping_by_district: String,
+    /// The same for each mast.
+    pub(crate) stopping_by_mast: String,
     /// How far the weights are right.
     pub unseen_scale: UnseenScale,
     /// The unseen trips of 2 km or more for each seen one, before they are scaled; none if noise hides it.
     pub(crate) unseen_trips: Option<f32>,
 }
 
-/// The letter of a mast at which people stop as often as usual. Each earlier letter halves the odds of a stop.
+/// The letter of a place at which people stop as often as usual. Two letters earlier, they stop half as often.
 pub const USUAL_STOPPING: u8 = b'm';
+
+/// The mark of a place with too few people for a level of its own.
+pub const AS_AROUND: u8 = b'.';
 
 impl Default for Learned {
     /// The prior.
@@ -90,7 +96,8 @@ impl Default for Learned {
             use_by_hour: PRIOR_PACE.map(f32::sqrt),
             root_of_spacing: 1.0,
             lengths: prior_lengths(PRIOR_SLOWNESS),
-            stopping: String::new(),
+            stopping_by_district: String::new(),
+            stopping_by_mast: String::new(),
             unseen_scale: PRIOR_UNSEEN_SCALE,
             unseen_trips: None,
         }
@@ -101,7 +108,7 @@ impl Learned {
     /// The same for another month, whose masts have other numbers.
     #[must_use]
     pub fn without_masts(self) -> Self {
-        Self { stopping: String::new(), ..self }
+        Self { stopping_by_district: String::new(), stopping_by_mast: String::new(), ..self }
     }
 
     /// The share of the trips of 2 km or more that left no trace; none if noise hides it.
@@ -142,11 +149,18 @@ impl Learned {
         self.inertia[gap_class(minutes)]
     }
 
-    /// The odds of a stop at a mast, over those at the usual one.
+    /// The chance of a stop at an antenna, over the usual one: the level of its mast, or else that of its district.
     #[inline]
-    pub(crate) fn stopping_at(&self, mast: u32) -> f32 {
-        let letter = self.stopping.as_bytes().get(index(mast));
-        letter.map_or(1.0, |letter| 2.0_f32.powi(i32::from(*letter) - i32::from(USUAL_STOPPING)))
+    pub(crate) fn stopping_at(&self, antenna: &Antenna) -> f32 {
+        let Some(mast) = antenna.mast else { return 1.0 };
+        let letters = [
+            self.stopping_by_mast.as_bytes().get(index(mast)),
+            self.stopping_by_district.as_bytes().get(index(antenna.district)),
+        ];
+        let letter = letters.into_iter().flatten().find(|letter| **letter != AS_AROUND);
+        letter.map_or(1.0, |letter| {
+            std::f32::consts::SQRT_2.powi(i32::from(*letter) - i32::from(USUAL_STOPPING))
+        })
     }
 }
 

@@ -58,7 +58,7 @@ pub enum Aggregate {
     Travel,
     /// The spans of runs and the silences around them.
     Lengths,
-    /// Who stops at each mast, and who only passes.
+    /// Who stops in each district and at each mast, and who only passes.
     Stopping,
     /// What busy phones lose with part of their events, and what the weights put back.
     Thinning,
@@ -83,9 +83,15 @@ impl Aggregate {
             Self::PhoneUse => radio::USE_COORDINATES,
             Self::Travel => travel::COORDINATES,
             Self::Lengths => lengths::COORDINATES,
-            Self::Stopping => 2 * masts,
+            Self::Stopping => stopping::coordinates(masts),
             Self::Thinning => thinning::COORDINATES,
         }
+    }
+
+    /// Whether a sum of so many coordinates is one of this aggregate, in some network.
+    #[must_use]
+    pub const fn may_have(self, coordinates: usize) -> bool {
+        coordinates == self.coordinates(coordinates / stopping::coordinates(1))
     }
 }
 
@@ -137,7 +143,7 @@ pub fn vectors(
 }
 
 impl Learned {
-    /// Takes in the noisy sum of an aggregate. A mast gets a value of its own only if it clearly has `floor` people.
+    /// Takes in the noisy sum of an aggregate. A place gets a value of its own only if it clearly has `floor` people.
     pub fn update(&mut self, aggregate: Aggregate, sum: &NoisySum, floor: u32) {
         match aggregate {
             Aggregate::Overlap => radio::learn_overlap(self, sum),

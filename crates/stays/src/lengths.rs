@@ -6,7 +6,7 @@
 //! a stay of 15 minutes as for a pass of 3. Between sightings 5 minutes away it has room for the pass alone.
 
 use crate::kind::Kind;
-use crate::parameters::{LENGTH_EDGES, STAY_MINUTES_MIN};
+use crate::parameters::LENGTH_EDGES;
 
 /// The classes of length.
 pub const CLASSES: usize = LENGTH_EDGES.len() - 1;
@@ -66,14 +66,11 @@ impl Densities {
         Self(chances.map(|chances| std::array::from_fn(|class| chances[class] / width(class))))
     }
 
-    /// The posterior of each class, up to a factor. `stopping` multiplies the odds of the classes that are stays.
+    /// The posterior of each class, up to a factor.
     #[inline]
-    pub fn posterior(&self, kind: Kind, censoring: &Censoring, stopping: f32) -> ByLength {
+    pub fn posterior(&self, kind: Kind, censoring: &Censoring) -> ByLength {
         let (room, density) = (censoring.room(), &self.0[kind.position()]);
-        std::array::from_fn(|class| {
-            let odds = if LENGTH_EDGES[class] >= STAY_MINUTES_MIN { stopping } else { 1.0 };
-            odds * density[class] * room[class]
-        })
+        std::array::from_fn(|class| density[class] * room[class])
     }
 }
 

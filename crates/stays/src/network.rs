@@ -18,6 +18,8 @@ use crate::parameters::{
 pub struct Site {
     /// The number of its mast.
     pub mast: u32,
+    /// The number of the district in which its mast stands, among those that have a mast.
+    pub district: u32,
     /// Where it stands.
     pub position: Position,
     /// Degrees clockwise from north; none if it serves all around.
@@ -40,6 +42,8 @@ pub struct Antenna {
     pub area: f32,
     /// None outside the geography and abroad.
     pub mast: Option<u32>,
+    /// See [`Site::district`].
+    pub district: u32,
     /// The way to it from anywhere if its position is unknown, and else zero.
     pub beyond_m: f32,
 }
@@ -48,7 +52,7 @@ impl Antenna {
     fn beyond(metres: f32) -> Self {
         let spacing_m = SPACING_RANGE_M[1];
         let (middle, area) = (Position::default(), spacing_m * spacing_m);
-        Self { middle, spacing_m, area, mast: None, beyond_m: metres }
+        Self { middle, spacing_m, area, mast: None, district: 0, beyond_m: metres }
     }
 
     /// The square of the way to another antenna.
@@ -203,5 +207,12 @@ fn antenna(site: &Site, masts: &Tree) -> Antenna {
         }
     };
     let area = reach_m * reach_m * degrees / 360.0;
-    Antenna { middle, spacing_m, area, mast: Some(site.mast), beyond_m: 0.0 }
+    Antenna {
+        middle,
+        spacing_m,
+        area,
+        mast: Some(site.mast),
+        district: site.district,
+        beyond_m: 0.0,
+    }
 }

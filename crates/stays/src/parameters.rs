@@ -108,8 +108,22 @@ pub const LEAST_TRAVEL: f32 = 1.0 / 6.0;
 pub const DETOUR: f32 = 0.15;
 /// A run over 03:00 is a night's stay if the silences around it leave so much room.
 pub const NIGHT_ROOM_MINUTES: f32 = 60.0;
-/// A run so long shows that somebody stopped at a mast, and a shorter absence from a place does not end the stay.
+/// A shorter absence from a place does not end the stay. Longer runs tell how long people stop, rather than whether they do.
 pub const STOP_MINUTES: f32 = 30.0;
+
+// Stopping and passing.
+
+/// The minutes that a run must last to be no pass: those of a walk across an urban antenna's area.
+pub const BRIEF_RUN_MINUTES: f32 = 10.0;
+/// The weight of a brief run beside a lasting one. Lasting ones are rarer, so they get more of a person's norm.
+pub const BRIEF_RUN_WEIGHT: f32 = 0.3;
+/// The share of a person's squared norm that measures districts; the rest measures masts, which few operators can.
+pub const DISTRICTS_SHARE_OF_NORM: f32 = 0.6;
+/// The standard deviations of noise that a mast's runs need for a level of its own. Lasting runs are about a fifth of them,
+/// and are then known to a third.
+pub const MAST_LEVEL_SIGMAS: f32 = 15.0;
+/// How far a place's lasting runs lie from those of its level, as a share, because its stays have other lengths than usual.
+pub const WITHIN_LEVEL: f32 = 0.3;
 
 // The unseen.
 

@@ -46,7 +46,7 @@ pub(crate) fn sums(round: Round, counters: &Counters) -> Option<Vec<Vec<i64>>> {
     };
     let sums: Vec<Vec<i64>> = counters.tables.iter().map(sum).collect::<Option<_>>()?;
     let mut tables = aggregates.iter().zip(&sums);
-    let fit = tables.all(|(aggregate, sum)| sum.len() == aggregate.coordinates(sum.len() / 2));
+    let fit = tables.all(|(aggregate, sum)| aggregate.may_have(sum.len()));
     (fit && sums.len() == aggregates.len()).then_some(sums)
 }
 

@@ -1,91 +1,133 @@
-//! How much people stop at each mast. One sighting beside a motorway is a pass, and one in a shopping centre a stay.
+//! How much people stop in each district and at each mast. A brief run beside a motorway is a pass, and one in a shopping
+//! centre is often a stay.
 //!
-//! At each mast, the runs of 30 minutes or more are compared with the shorter ones, leaving out people's homes and workplaces.
-//! If that ratio is an eighth of the usual one, the odds that a run there is a stay are an eighth of the usual ones.
+//! A stay now and then leaves two sightings that are 10 to 30 minutes apart, and a pass never does. Stays of any length
+//! leave such *lasting* runs in about the same proportion to brief ones. So the lasting runs of a place are compared with
+//! its brief runs that the model takes for stays, leaving out people's homes and workplaces.
+//!
+//! Example: the usual district has 100 lasting runs for 300 brief stays. One that has 10 for 300 has the level 1/10, and
+//! there the chance that a brief run is a stay is a tenth of what its length alone gives.
+//!
+//! A district has many masts, and so stands out of the noise long before they do. A mast that is not busy enough for a level
+//! of its own has that of its district.
+
+use std::f32::consts::SQRT_2;
 
 use super::{NoisySum, Vector};
-use crate::learned::{Learned, USUAL_STOPPING, normalised};
+use crate::learned::{AS_AROUND, Learned, USUAL_STOPPING, normalised};
+use crate::model::stays::chance_of_stay;
 use crate::model::{Context, Month};
 use crate::numbers::{self, float, greatest, index, quantile};
-use crate::parameters::STOP_MINUTES;
+use crate::parameters::{
+    BRIEF_RUN_MINUTES, BRIEF_RUN_WEIGHT, DISTRICTS_SHARE_OF_NORM, MAST_LEVEL_SIGMAS, STOP_MINUTES,
+    WITHIN_LEVEL,
+};
 
-/// The standard deviations of noise by which a mast's people must exceed the floor. Noise reaches it with a chance of 10⁻⁹.
+/// The standard deviations of noise by which a place's people must exceed the floor. Noise reaches it with a chance of 10⁻⁹.
 const QUORUM_SIGMAS: f32 = 6.0;
+const _: () = assert!(MAST_LEVEL_SIGMAS >= QUORUM_SIGMAS);
 
-/// The standard deviations of noise that all stops and all brief runs must exceed, for their ratio to be known.
-const CLEAR_SIGMAS: f32 = 3.0;
-
-/// The odds of a stop that a mast may have, over the usual ones: powers of two from 1/128 to 2.
-const HALVINGS_MAX: u8 = 7;
-const LEVELS: usize = 9;
+/// The levels are the powers of √2 from 1/64 to 2, and the usual one is at this position.
+const LEVELS: usize = 15;
+const USUAL_LEVEL: u8 = 12;
 
 /// The rounds of expectation maximisation that find how common each level is.
 const ROUNDS: usize = 50;
 
-/// How far the odds of a mast may lie from those of its level, as a share.
-const WITHIN_LEVEL: f32 = 0.25;
-
-pub fn vector(month: &Month, context: &Context) -> Vector {
-    let mut coordinates: Vec<usize> = Vec::new();
-    for run in month.runs.iter().filter(|run| !run.kind.is_familiar()) {
-        let mast = context.network.antenna(month.places[run.place].antenna).mast;
-        coordinates
-            .extend(mast.map(|mast| 2 * index(mast) + usize::from(run.span() < STOP_MINUTES)));
-    }
-    coordinates.sort_unstable();
-    let counted = coordinates.chunk_by(|one, next| one == next);
-    let norm = counted.clone().map(|same| float(same.len()).powi(2)).sum::<f32>().sqrt();
-    counted.map(|same| (same[0], float(same.len()) / norm)).collect()
+/// The lasting runs and the brief stays of each district, and then of each mast. There are no more districts than masts.
+pub const fn coordinates(masts: usize) -> usize {
+    4 * masts
 }
 
-/// The noisy runs at one mast.
+pub fn vector(month: &Month, context: &Context) -> Vector {
+    let (mut by_district, mut by_mast) = (Vector::new(), Vector::new());
+    let unfamiliar = month.runs.iter().filter(|run| !run.kind.is_familiar());
+    for run in unfamiliar.filter(|run| run.span() <= STOP_MINUTES) {
+        let antenna = context.network.antenna(month.places[run.place].antenna);
+        let Some(mast) = antenna.mast else { continue };
+        let is_brief = run.span() < BRIEF_RUN_MINUTES;
+        let count =
+            if is_brief { BRIEF_RUN_WEIGHT * chance_of_stay(run, antenna, context) } else { 1.0 };
+        by_district.push((2 * index(antenna.district) + usize::from(is_brief), count));
+        by_mast.push((2 * (context.network.masts() + index(mast)) + usize::from(is_brief), count));
+    }
+    let mut vector = scaled(by_district, DISTRICTS_SHARE_OF_NORM);
+    vector.extend(scaled(by_mast, 1.0 - DISTRICTS_SHARE_OF_NORM));
+    vector
+}
+
+/// The sum of the counts of each coordinate, scaled to a squared norm. What weighs less than one brief stay stays smaller.
+fn scaled(mut counts: Vector, squared_norm: f32) -> Vector {
+    counts.sort_by_key(|(coordinate, _)| *coordinate);
+    let sums = counts.chunk_by(|one, next| one.0 == next.0);
+    let sums: Vector =
+        sums.map(|same| (same[0].0, same.iter().map(|(_, count)| count).sum())).collect();
+    let norm = sums.iter().map(|(_, sum)| sum * sum).sum::<f32>().sqrt().max(BRIEF_RUN_WEIGHT);
+    let factor = squared_norm.sqrt() / norm;
+    sums.into_iter().map(|(coordinate, sum)| (coordinate, sum * factor)).collect()
+}
+
+/// The noisy runs in one district or at one mast.
 #[derive(Clone, Copy)]
 struct Runs {
-    stopping: f32,
+    lasting: f32,
     brief: f32,
 }
 
 impl Runs {
-    /// The likelihood of each level, up to a factor, where the `usual` mast has so many who stop for each brief one.
+    fn all(self) -> f32 {
+        self.lasting + self.brief
+    }
+
+    /// The likelihood of each level, up to a factor, where the `usual` place has so many lasting runs for each brief one.
     fn likelihoods(self, usual: f32, sigma: f32) -> [f32; LEVELS] {
-        let all = self.stopping + self.brief;
         let logarithms: [f32; LEVELS] = std::array::from_fn(|level| {
-            let odds = usual * (float(level) - f32::from(HALVINGS_MAX)).exp2();
-            let share = odds / (1.0 + odds);
-            let expected = share * all;
-            // The noise, the chance of who was seen, and the width of the level.
+            let ratio = usual * SQRT_2.powf(float(level) - f32::from(USUAL_LEVEL));
+            let share = ratio / (1.0 + ratio);
+            let expected = share * self.all();
+            // The noise, the chance of who was seen, and the place's own mix of lengths.
             let variance = sigma.powi(2) * (share.powi(2) + (1.0 - share).powi(2))
                 + expected * (1.0 - share)
                 + (WITHIN_LEVEL * expected * (1.0 - share)).powi(2);
-            -0.5 * ((self.stopping - expected).powi(2) / variance + variance.ln())
+            -0.5 * ((self.lasting - expected).powi(2) / variance + variance.ln())
         });
         let likeliest = logarithms[greatest(&logarithms)];
         logarithms.map(|logarithm| (logarithm - likeliest).exp())
     }
 }
 
-/// Gives each busy mast its posterior median level. The prior of the levels is that of all busy masts: empirical Bayes.
+/// Gives a level to each district and mast that is busy enough.
 pub fn learn(learned: &mut Learned, sum: &NoisySum, floor: u32) {
-    let masts: Vec<Runs> =
-        sum.values.chunks_exact(2).map(|pair| Runs { stopping: pair[0], brief: pair[1] }).collect();
-    let all_stopping: f32 = masts.iter().map(|mast| mast.stopping).sum();
-    let all_brief: f32 = masts.iter().map(|mast| mast.brief).sum();
-    learned.stopping.clear();
-    if all_stopping.min(all_brief) < 1.0 + CLEAR_SIGMAS * sum.sigma * float(masts.len()).sqrt() {
-        return;
-    }
-    // Nobody adds more than √2 to a mast, so such a mast has at least the floor's people.
-    let busy_from = std::f32::consts::SQRT_2 * (float(index(floor)) + QUORUM_SIGMAS * sum.sigma);
-    let likelihoods = |mast: &Runs| {
-        (mast.stopping + mast.brief > busy_from)
-            .then(|| mast.likelihoods(all_stopping / all_brief, sum.sigma))
-    };
-    let likelihoods: Vec<Option<[f32; LEVELS]>> = masts.iter().map(likelihoods).collect();
+    let pairs = sum.values.chunks_exact(2);
+    let runs: Vec<Runs> = pairs.map(|pair| Runs { lasting: pair[0], brief: pair[1] }).collect();
+    let (districts, masts) = runs.split_at(runs.len() / 2);
+    let districts = busy_places(districts, floor, QUORUM_SIGMAS * sum.sigma);
+    let masts = busy_places(masts, floor, MAST_LEVEL_SIGMAS * sum.sigma);
+
+    let lasting: f32 = districts.iter().flatten().map(|runs| runs.lasting).sum();
+    let brief: f32 = districts.iter().flatten().map(|runs| runs.brief).sum();
+    let is_usual_known = lasting > 0.0 && brief > 0.0;
+    [learned.stopping_by_district, learned.stopping_by_mast] = [districts, masts].map(|places| {
+        if is_usual_known { levels(&places, lasting / brief, sum.sigma) } else { String::new() }
+    });
+}
+
+/// The runs of each place whose people exceed the floor by a `margin` for noise, and none for any other.
+fn busy_places(places: &[Runs], floor: u32, margin: f32) -> Vec<Option<Runs>> {
+    // A vector of norm one adds no more than √2 to the two coordinates of a place.
+    let busy_from = SQRT_2 * (float(index(floor)) + margin);
+    places.iter().map(|runs| (runs.all() > busy_from).then_some(*runs)).collect()
+}
+
+/// The letter of each place's posterior median level. The prior of the levels is that of all these places: empirical Bayes.
+fn levels(places: &[Option<Runs>], usual: f32, sigma: f32) -> String {
+    let likelihoods: Vec<Option<[f32; LEVELS]>> =
+        places.iter().map(|runs| runs.map(|runs| runs.likelihoods(usual, sigma))).collect();
     let mut prior = [1.0; LEVELS];
     for _ in 0..ROUNDS {
-        // One more mast is the usual one, and no level becomes impossible.
+        // One more place is the usual one, and no level becomes impossible.
         let mut expected = [1.0 / float(LEVELS); LEVELS];
-        expected[usize::from(HALVINGS_MAX)] += 1.0;
+        expected[usize::from(USUAL_LEVEL)] += 1.0;
         for likelihood in likelihoods.iter().flatten() {
             for (expected, chance) in expected.iter_mut().zip(posterior(&prior, likelihood)) {
                 *expected += chance;
@@ -93,14 +135,18 @@ pub fn learn(learned: &mut Learned, sum: &NoisySum, floor: u32) {
         }
         prior = normalised(expected);
     }
+    let mut letters = String::new();
     for likelihood in likelihoods {
-        let level = likelihood
-            .map(|likelihood| numbers::floor(quantile(&posterior(&prior, &likelihood), 0.5)));
-        let level = level.and_then(|level| u8::try_from(level).ok()).unwrap_or(HALVINGS_MAX);
-        learned.stopping.push((USUAL_STOPPING - HALVINGS_MAX + level).into());
+        let letter = likelihood.and_then(|likelihood| letter(&posterior(&prior, &likelihood)));
+        letters.push(letter.unwrap_or(AS_AROUND).into());
     }
-    let kept = learned.stopping.trim_end_matches(char::from(USUAL_STOPPING)).len();
-    learned.stopping.truncate(kept);
+    letters.trim_end_matches(char::from(AS_AROUND)).to_owned()
+}
+
+/// The letter of the median level.
+fn letter(chances: &[f32; LEVELS]) -> Option<u8> {
+    let level = u8::try_from(numbers::floor(quantile(chances, 0.5))).ok()?;
+    Some(USUAL_STOPPING - USUAL_LEVEL + level)
 }
 
 fn posterior(prior: &[f32; LEVELS], likelihood: &[f32; LEVELS]) -> [f32; LEVELS] {

@@ -9,6 +9,7 @@ use crate::calendar::step_of;
 use crate::lengths::{Censoring, Lengths};
 use crate::model::runs::{Pass, Run};
 use crate::model::{Context, Month};
+use crate::network::Antenna;
 use crate::numbers::{Decision, Dice, draw as choose, float};
 use crate::parameters::{STAY_MINUTES_MIN, WEIGHT_MAX, WORK_MINUTES_MIN};
 
@@ -46,11 +47,10 @@ pub fn draw(month: &mut Month, context: &Context, dice: Dice) {
     month.passes.clear();
     for (position, run) in month.runs.iter().enumerate() {
         let (start, end) = (step_of(run.first), step_of(run.last) + 1);
-        let antenna = month.places[run.place].antenna;
-        let spacing_km = context.network.antenna(antenna).spacing_m / 1e3;
+        let antenna = context.network.antenna(month.places[run.place].antenna);
         let night = Stay {
             as_work: [0.0; 2],
-            crossing: context.crossing * spacing_km.sqrt(),
+            crossing: crossing_minutes(antenna, context),
             place: run.place,
             start,
             end,
@@ -68,24 +68,39 @@ pub fn draw(month: &mut Month, context: &Context, dice: Dice) {
     }
 }
 
+/// The minutes that crossing the area of a place's antennas takes.
+fn crossing_minutes(antenna: &Antenna, context: &Context) -> f32 {
+    context.crossing * (antenna.spacing_m / 1e3).sqrt()
+}
+
+/// The posterior length of a run.
+#[inline]
+fn lengths_of(run: &Run, context: &Context) -> Lengths {
+    let censoring = Censoring { span: run.span(), slack: [run.slack_before, run.slack_after] };
+    Lengths::new(&context.densities.posterior(run.kind, &censoring), &censoring)
+}
+
+/// The chance that a run at an antenna is a stay, by its length alone.
+pub fn chance_of_stay(run: &Run, antenna: &Antenna, context: &Context) -> f32 {
+    let shortest = STAY_MINUTES_MIN + crossing_minutes(antenna, context);
+    1.0 - lengths_of(run, context).share_below(shortest)
+}
+
 /// Completes a `stay` with a length that is drawn for its run; none if that makes it a pass.
 fn drawn_stay(
     run: &Run,
-    antenna: u32,
+    antenna: &Antenna,
     stay: Stay,
     (context, dice): (&Context, Dice),
 ) -> Option<Stay> {
-    let antenna = context.network.antenna(antenna);
-    let mast = antenna.mast.filter(|_| !run.kind.is_familiar());
-    let stopping = mast.map_or(1.0, |mast| context.learned.stopping_at(mast));
-    let censoring = Censoring { span: run.span(), slack: [run.slack_before, run.slack_after] };
-    let posterior = context.densities.posterior(run.kind, &censoring, stopping);
-
     let about = stay.start << 8 | run.place & 0xFF;
     let [for_length, ..] = dice.uniforms(Decision::Length, about);
-    let lengths = Lengths::new(&posterior, &censoring);
+    let lengths = lengths_of(run, context);
     let of_passes = lengths.share_below(STAY_MINUTES_MIN + stay.crossing);
-    if for_length < of_passes {
+    // Where many people only pass, fewer of the runs that may be passes are stays.
+    let is_in_doubt = !run.kind.is_familiar() && run.span() < STAY_MINUTES_MIN + stay.crossing;
+    let stopping = if is_in_doubt { context.learned.stopping_at(antenna) } else { 1.0 };
+    if 1.0 - for_length >= stopping * (1.0 - of_passes) {
         return None;
     }
 

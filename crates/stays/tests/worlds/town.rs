@@ -129,6 +129,7 @@ impl Town {
         let minutes_a_mast = spacing_m / (330.0 + 420.0 * random.f32());
         let site = |mast| Site {
             mast: mast as u32,
+            district: mast as u32 / 10,
             position: position(mast, spacing_m),
             azimuth: None,
             beam_width: None,

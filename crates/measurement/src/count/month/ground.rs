@@ -1,6 +1,6 @@
 //! The public facts that stays are read with: masts and antennas, the geography, and the loaded days. Proof: ../tally.md.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, OnceLock};
 
 use error::Result;
@@ -121,19 +121,34 @@ impl Ground {
 
     fn layout(&self) -> &Layout {
         self.layout.get_or_init(|| {
-            let sites: Vec<Site> = self.antennas.all().iter().map(site).collect();
+            let atlas = Atlas::new(&self.geography);
+            let sites = self.sites(&atlas);
             let days: Vec<CalendarDay> = self.days.iter().copied().map(calendar_day).collect();
             let served = self.network.masts().iter().flat_map(Mast::sectors);
             Layout {
                 antennas: Arc::new(stays::Network::new(&sites)),
                 calendar: Arc::new(Calendar::new(&days)),
-                atlas: Atlas::new(&self.geography),
+                atlas,
                 is_outside: Territory::masts_outside(&self.geography, &self.network),
                 open_districts: served
                     .filter_map(|(sector, _)| self.district(self.spot(sector)))
                     .collect(),
             }
         })
+    }
+
+    /// Districts are numbered as their first masts come, so that masts which are added or shut later in a month change no number.
+    fn sites(&self, atlas: &Atlas) -> Vec<Site> {
+        let mut numbers: BTreeMap<Option<u16>, u32> = BTreeMap::new();
+        let mut sites = Vec::new();
+        for antennas in self.antennas.all().chunk_by(|one, next| one.mast == next.mast) {
+            let sector = atlas.position(antennas[0].lat, antennas[0].lon);
+            let district = sector.and_then(|sector| self.district(self.spot(sector)));
+            let next = u32::try_from(numbers.len()).unwrap_or_default();
+            let number = *numbers.entry(district).or_insert(next);
+            sites.extend(antennas.iter().map(|antenna| site(antenna, number)));
+        }
+        sites
     }
 
     /// The antennas as the model knows them.
@@ -261,9 +276,10 @@ fn drawn_from_map(antenna: &Antenna, token: u32) -> Option<usize> {
     None
 }
 
-fn site(antenna: &Antenna) -> Site {
+fn site(antenna: &Antenna, district: u32) -> Site {
     Site {
         mast: antenna.mast,
+        district,
         position: Position::new(antenna.lat, antenna.lon),
         azimuth: antenna.azimuth,
         beam_width: antenna.beam_width,
