@@ -1,7 +1,8 @@
 //! The public list of sites: the only names that a web release may carry.
 //!
 //! The built-in list and its weights are the project's own estimate of what is much visited in Great Britain; they are
-//! not based on any panel, ranking or traffic. Categories, owners and sensitivity are model-labelled. New sites go to its end.
+//! not based on any panel, ranking or traffic. Categories, owners and sensitivity are model-labelled. New sites go to its end,
+//! and `earlier.rs` undoes every other change for the vaults that began before it.
 
 mod csv;
 mod earlier;
@@ -311,7 +312,7 @@ mod tests {
     #[test]
     fn the_built_in_list_is_whole_and_survives_a_round_trip() {
         let list = SiteList::built_in();
-        assert_eq!((list.sites.len(), list.categories.len()), (1_749, 26));
+        assert_eq!((list.sites.len(), list.categories.len()), (1_764, 36));
         assert!(list.sites.iter().filter(|it| it.sensitive).count() >= 214);
         let again = SiteList::from_csv(&list.to_csv()).unwrap();
         assert_eq!(again.sites, list.sites);

@@ -11,6 +11,9 @@ use crate::chance::{Purpose, Weighted, number, stream};
 /// How many habitual sites a person has.
 const HABITS: usize = 14;
 
+/// Tastes follow the built-in list as it was with so many sites, so that a later list changes no seed's world.
+const SITES_OF_TASTES: usize = 1_749;
+
 /// What a probe writes where it sees no host.
 pub(crate) const UNREADABLE: [&str; 4] = ["", "-", "192.0.2.7", "cloudflare-ech.com"];
 
@@ -86,6 +89,7 @@ pub(crate) struct Tastes {
 
 impl Tastes {
     pub fn new(seed: u64, list: &SiteList) -> Self {
+        let list = list.first(SITES_OF_TASTES);
         let groups =
             Gender::ALL.into_iter().flat_map(|gender| (0_u8..8).map(move |band| (gender, band)));
         let by_group = groups.map(|(gender, band)| {

@@ -3,7 +3,8 @@
     python web.py OWN FIRST_HOSTS PACKAGES PACK
 
 OWN is the folder with the project's own `sites.csv`, `owners.csv` and `hosts.csv`. A language model chose these sites
-and judged the category, owner and sensitivity of each. FIRST_HOSTS is the pack's `hosts.csv`.
+and judged the category, owner and sensitivity of each. A site is a brand of its own, unless `brand_of` has the key of
+the site whose brand it shares. FIRST_HOSTS is the pack's `hosts.csv`.
 PACKAGES is a folder for downloads; this needs npm and pip.
 
 | package                | gives                                                    | licence      |
@@ -27,13 +28,27 @@ from urllib.parse import urlsplit
 
 MOST_EMBEDDED = 3000
 # Phones call these companies all day, whatever their owners do.
-PLATFORMS = ["apple.com", "google.co.uk", "google.com", "microsoft.com", "docs.google.com", "drive.google.com"]
+PLATFORMS = ["apple.com", "google.co.uk", "google.com", "microsoft.com"]
+PLATFORMS += [f"{name}.apple.com" for name in ("maps", "music", "podcasts", "tv")]
+PLATFORMS += [
+    f"{name}.google.com" for name in ("calendar", "classroom", "docs", "drive", "gemini", "meet", "photos", "translate")
+]
 # Other bodies register their own sites under these keys, as leeds.gov.uk is a council's.
 SUFFIXES = ["gov.uk", "gov.scot", "gov.wales", "police.uk"]
 # These have an address in each country, such as google.fr.
 INTERNATIONAL = ["airbnb.co.uk", "amazon.co.uk", "ebay.co.uk", "google.com", "tripadvisor.co.uk", "vinted.co.uk"]
 # The popularity of a site that states none. The simulator gives all of them together 6 % of its pages.
 SMALL_WEIGHT = "0.1"
+# The nearest id in the IAB Content Taxonomy, for the categories whose name it lacks.
+IAB_CODES = {
+    "Events & Attractions": "150",
+    "Groceries": "477",
+    "Music & Audio": "338",
+    "Post & Parcels": "101",
+    "Telecoms": "116",
+    "Television & Streaming": "640",
+    "Utilities": "417",
+}
 
 
 class Package(NamedTuple):
@@ -146,6 +161,19 @@ def host_rules(sites: list[dict[str, str]], own: list[dict[str, str]], packages:
     return rules | {(host, kind, "") for kind, hosts in kinds.items() for host in hosts}
 
 
+def refuse_equal_names(brands: dict[str, str], owners: dict[str, str]) -> None:
+    """Tables know brands and owners by name, so an equal name would join two firms. Both maps are by a brand's key."""
+    keys_by_name: dict[str, str] = {}
+    owner_names = {owner.casefold() for owner in owners.values()}
+    for key, name in brands.items():
+        first = keys_by_name.setdefault(name.casefold(), key)
+        if first != key:
+            sys.exit(f"{first} and {key} are both called {name}: rename one, or give one the other as `brand_of`")
+        # A brand without a stated owner is its own.
+        if key not in owners and name.casefold() in owner_names:
+            sys.exit(f"{key} has the name of the owner {name}: rename it, or add it to that line of owners.csv")
+
+
 def read(path: Path) -> list[dict[str, str]]:
     with path.open(newline="", encoding="utf-8") as file:
         return list(csv.DictReader(file))
@@ -158,16 +186,19 @@ def write(path: Path, header: str, rows: Iterable[Iterable[str]]) -> None:
 
 def main() -> None:
     own, first_hosts, packages, pack = map(Path, sys.argv[1:])
-    sites, names, rows = read(own / "sites.csv"), brand_names(packages), []
+    sites, published_names = read(own / "sites.csv"), brand_names(packages)
+    names = {site["site"]: site["name"] or published_names[site["site"]] for site in sites}
+    # The key of the site that gives each open site its brand. Whoever owns that site owns the whole brand.
+    brand_keys = {site["site"]: site["brand_of"] or site["site"] for site in sites if site["sensitive"] == "false"}
+    owners = {brand_keys[key]: line["owner"] for line in read(own / "owners.csv") for key in line["sites"].split()}
+    refuse_equal_names({key: names[key] for key in brand_keys.values()}, owners)
+    rows = []
     for site in sites:
-        name = site["name"] or names[site["site"]]
-        brand = "" if site["sensitive"] == "true" else site["brand"] or name
-        rows.append([site["site"], site["category"], site["sensitive"], site["weight"] or SMALL_WEIGHT, name, brand])
-    # Whoever owns a site owns its whole brand.
-    brands = {row[0]: row[-1] for row in rows}
-    owners = {brands[site]: line["owner"] for line in read(own / "owners.csv") for site in line["sites"].split()}
-    rows = [[*row, owners.get(row[-1], ""), "model"] for row in rows]
-    write(pack / "sites.csv", "domain,category,sensitive,weight,label,brand,owner,labelled_by", rows)
+        key, category, brand_key = site["site"], site["category"], brand_keys.get(site["site"], "")
+        brand, owner = names.get(brand_key, ""), owners.get(brand_key, "")
+        weight, iab_code = site["weight"] or SMALL_WEIGHT, IAB_CODES.get(category, "")
+        rows.append([key, category, site["sensitive"], weight, names[key], brand, owner, iab_code, "model"])
+    write(pack / "sites.csv", "domain,category,sensitive,weight,label,brand,owner,iab_code,labelled_by", rows)
     rules = host_rules(sites, read(first_hosts) + read(own / "hosts.csv"), packages)
     write(pack / "roles.csv", "host,kind,site", sorted(rules))
 

@@ -4,6 +4,7 @@
 //! added. Guarantee: it begins after the newest month with data, so no stored visit and no plan changes. Only
 //! a site that it marks as sensitive leaves all months at once, through the list of exclusions.
 
+use std::collections::BTreeSet;
 use std::path::Path;
 
 use error::{Code, Error, Result};
@@ -35,9 +36,8 @@ pub fn update(instance: &Instance, added: Option<&Path>) -> Result<bool> {
     let on_newest = vault.marked_on(&newest);
     // A restore brings back the marks of a lost version, and not that version.
     let restored = marked_before - &on_newest;
-    if !restored.is_empty() {
-        additions.mark(&restored, &wanted_list(instance, &additions)?);
-    }
+    let unmarked = wanted_list(instance, &additions)?;
+    additions.mark(&(&restored | &new_sections(&unmarked, &newest, marked_before)), &unmarked);
     if let Some(path) = added {
         additions.read(path, &wanted_list(instance, &additions)?)?;
     }
@@ -83,6 +83,22 @@ pub fn update(instance: &Instance, added: Option<&Path>) -> Result<bool> {
     exclusions.commit(instance, &vault, batch, &mut manifest)?;
     sweep(instance, &manifest, WhileRead::Leave)?;
     Ok(true)
+}
+
+/// The sites that `list` adds to `earlier` under a `marked` site. Their records were dropped with that site's, and stay so.
+fn new_sections(
+    list: &SiteList,
+    earlier: &SiteList,
+    marked: &BTreeSet<String>,
+) -> BTreeSet<String> {
+    let mut sections = BTreeSet::new();
+    for site in list.sites.iter().filter(|site| earlier.index_of(&site.domain).is_none()) {
+        let parent = earlier.site_of(&site.domain).and_then(|position| earlier.site(position));
+        if parent.is_some_and(|parent| marked.contains(&parent.domain)) {
+            sections.insert(site.domain.clone());
+        }
+    }
+    sections
 }
 
 /// The month after the newest that ever had data; none for an empty vault.

@@ -166,3 +166,21 @@ fn a_list_of_twenty_thousand_sites_keeps_sites_apart_whose_low_bits_are_equal() 
     assert_eq!(world.records(), (5, 1));
     assert!(world.web_rows().iter().map(|it| it.2).is_sorted());
 }
+
+#[test]
+fn a_section_that_a_later_list_adds_under_a_marked_site_is_marked_too() {
+    let (world, _) = load(SHOPS, "", &["shop.example"]);
+    let marks = world.instance.mapping_dir().join("marks.csv");
+    fs::write(&marks, "site,sensitive\nshop.example,true\n").unwrap();
+    ingest::sites::update(&world.instance, Some(&marks)).unwrap();
+
+    let longer = format!("{SHOPS}tv.shop.example,TV,Books\nother.example,Other,Books\n");
+    fs::write(world.instance.mapping_dir().join("shops.csv"), longer).unwrap();
+    ingest::sites::update(&world.instance, None).unwrap();
+
+    let vault = vault::Vault::open(&world.instance).unwrap();
+    let next = vault.sites_of("2026-11".parse().unwrap()).unwrap();
+    let is_sensitive = |domain| next.site(next.index_of(domain).unwrap()).unwrap().sensitive;
+    let domains = ["tv.shop.example", "maps.shop.example", "other.example"];
+    assert_eq!(domains.map(is_sensitive), [true, false, false]);
+}

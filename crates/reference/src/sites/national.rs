@@ -21,6 +21,8 @@ const WORLDWIDE: &str = "google.com news.google.com docs.google.com drive.google
     wikipedia.org duolingo.com coursera.org udemy.com scribd.com upwork.com fiverr.com accuweather.com weather.com \
     windy.com fifa.com nba.com formula1.com sofascore.com strava.com roblox.com steampowered.com playstation.com \
     xbox.com epicgames.com minecraft.net ea.com riotgames.com supercell.com king.com poki.com chess.com \
+    maps.google.com gemini.google.com translate.google.com photos.google.com calendar.google.com meet.google.com \
+    classroom.google.com music.youtube.com music.apple.com podcasts.apple.com tv.apple.com maps.apple.com \
     wechat.com weibo.com baidu.com bilibili.com line.me kakao.com vk.com yandex.com viber.com rte.ie irishtimes.com \
     bankofireland.com abc.net.au cbc.ca dw.com france24.com";
 
@@ -80,6 +82,9 @@ impl SiteList {
                 continue;
             };
             let kept = list.put(Site { domain: domain.clone(), ..site.clone() });
+            if let Some(code) = self.iab_codes.get(&site.category) {
+                list.set_iab_code(site.category.clone(), code.clone());
+            }
             if let Some(brand) = self.brands.get(&position) {
                 list.set_brand(kept, brand.clone());
                 list.owners
