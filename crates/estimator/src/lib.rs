@@ -23,6 +23,8 @@ pub mod measure;
 pub mod model;
 mod published;
 mod quantity;
+pub mod questions;
+mod released_columns;
 pub mod report;
 mod request;
 mod sheet;
@@ -43,6 +45,7 @@ pub use self::published::{
     Basis, Cell, Measured, Published, Selection, Table, hides_only_small_cells,
 };
 pub use self::quantity::{Quantity, Source};
+pub use self::released_columns::{ColumnEstimates, ReleaseEstimates};
 pub use self::request::{Against, Filter, Form, Request, When, far_end_of};
 pub use self::sheet::SheetTable;
 

@@ -17,10 +17,10 @@ use publication::{Publication, Ratio, Row, Sheet};
 use crate::estimate::{Estimate, Figure};
 use crate::estimator::Estimator;
 use crate::in_memory::{HeldRelease, InMemory};
-use crate::measure::{self, Formula, Measure, Unit};
-use crate::model::Origin;
+use crate::measure::Measure;
 use crate::published::Table;
-use crate::request::{Form, Request, When};
+use crate::released_columns::{SHARES, counts_by};
+use crate::request::Request;
 use crate::sheet::SheetTable;
 
 /// What the numbers of a column are.
@@ -130,35 +130,21 @@ impl<'page> Reporter<'page> {
             }
             let meaning = self.meaning(held, table, column)?;
             meanings.insert(column, meaning);
-            let requested = match meaning {
-                Meaning::Measure(measure) => {
-                    self.figures(&request(held, measure, table.keys())?)?
-                }
-                Meaning::Estimates => Figures::new(),
-                Meaning::Seen => continue,
-            };
-            let origin = Origin::new(&held.manifest, table.name(), table.keys(), column);
+            if meaning == Meaning::Seen {
+                continue;
+            }
+            let estimates = self.estimator.of_column(&held.manifest, table, column, &[])?;
             for &position in &table.rows {
+                let figure = estimates
+                    .as_ref()
+                    .and_then(|estimates| estimates.figure(|key| table.label(position, key)));
                 let row = &mut sheet.rows[position];
-                let Some(measured) =
-                    sum.map_or(row.people, |sum| row.sums.get(sum).copied().flatten())
-                else {
-                    continue;
-                };
-                // No request has the row `any`.
-                let figure = requested.get(&labels(row, table)).copied().unwrap_or_else(|| {
-                    let cell = SheetTable::cell_at(
-                        &held.sheet,
-                        held.weighted.as_deref(),
-                        position,
-                        &table.key_positions,
-                        summed,
-                    );
-                    let unit = if sum.is_some() { Unit::Count } else { Unit::People };
-                    self.estimator.estimate_of(&origin, cell, unit, None).figure()
-                });
-                *sum.map_or(&mut row.people, |sum| &mut row.sums[sum]) =
-                    figure.map(|figure| whole(figure, measured.near_threshold));
+                let number = sum.map_or(Some(&mut row.people), |sum| row.sums.get_mut(sum));
+                if let Some(number) = number {
+                    *number = number
+                        .zip(figure)
+                        .map(|(measured, figure)| whole(figure, measured.near_threshold));
+                }
             }
         }
         if sheet.shares {
@@ -168,15 +154,10 @@ impl<'page> Reporter<'page> {
     }
 
     fn meaning(&self, held: &HeldRelease, table: &SheetTable, column: &str) -> Result<Meaning> {
-        let reads_column = |measure: &&&'static Measure| {
-            matches!(&measure.formula, Formula::Counted(counted) if counted.readings.iter().any(|reading| {
-                reading.product == held.manifest.product && reading.column == column && !reading.times_days && reading.fits(table.keys())
-            }))
-        };
-        let Some(measure) = measure::ALL.iter().find(reads_column) else {
+        let Some(measure) = self.estimator.measure_in(&held.manifest, table, column)? else {
             return Ok(Meaning::Estimates);
         };
-        let request = request(held, measure, table.keys())?;
+        let request = counts_by(&held.manifest, measure, table.keys())?;
         let is_absent = |product: &str, keys: &[Dimension]| {
             self.estimator.published.releases(product).is_empty() && (self.catalogue)(product, keys)
         };
@@ -197,37 +178,23 @@ impl<'page> Reporter<'page> {
         people: Option<Meaning>,
         sheet: &mut Sheet,
     ) -> Result<()> {
-        let (mut reach, mut composition, mut index) = <(Figures, Figures, Figures)>::default();
-        let mut keys = table.keys().to_vec();
-        // A share divides by the last key.
-        keys.sort_by_key(|key| key.partitions_people());
-        if let Some(Meaning::Measure(measure)) = people {
-            let counts = request(held, measure, &keys)?;
-            if *measure == measure::AUDIENCE {
-                reach = self.figures(&counts.clone().of(&measure::REACH))?;
-                composition = self.figures(&counts.clone().in_form(Form::Share))?;
-            }
-            if !held.manifest.properties().gives_catchment {
-                index = self.figures(&counts.in_form(Form::Index))?;
+        let mut columns = [None, None, None];
+        if matches!(people, Some(Meaning::Measure(_))) {
+            for (estimates, column) in columns.iter_mut().zip(SHARES) {
+                *estimates = self.estimator.of_column(&held.manifest, table, column, &[])?;
             }
         }
-        let positions: Vec<usize> = keys
-            .iter()
-            .filter_map(|key| sheet.keys.iter().position(|other| other == key))
-            .collect();
         for &position in &table.rows {
-            let Row { labels, shares, people: Some(_), .. } = &mut sheet.rows[position] else {
+            let Row { shares, people: Some(_), .. } = &mut sheet.rows[position] else {
                 continue;
             };
-            let labels: Vec<String> =
-                positions.iter().map(|key| labels[*key].to_string()).collect();
-            let find = |figures: &Figures| figures.get(&labels).copied().flatten().map(ratio);
-            shares.reach =
-                shares.reach.and_then(|(base, _)| Some((base, find(&reach)?.times(0.01))));
-            shares.composition = shares
-                .composition
-                .and_then(|(base, _)| Some((base, find(&composition)?.times(0.01))));
-            shares.index = shares.index.and(find(&index));
+            let [reach, composition, index] = columns.each_ref().map(|estimates| {
+                estimates.as_ref()?.figure(|key| table.label(position, key)).map(ratio)
+            });
+            shares.reach = shares.reach.and_then(|(base, _)| Some((base, reach?.times(0.01))));
+            shares.composition =
+                shares.composition.and_then(|(base, _)| Some((base, composition?.times(0.01))));
+            shares.index = shares.index.and(index);
         }
         Ok(())
     }
@@ -241,11 +208,6 @@ impl<'page> Reporter<'page> {
         };
         Ok(answer.into_iter().flat_map(|answer| answer.estimates).map(figure).collect())
     }
-}
-
-fn request(held: &HeldRelease, measure: &'static Measure, keys: &[Dimension]) -> Result<Request> {
-    let month = Request::new(measure).during(When::Month(held.manifest.period.parse()?));
-    Ok(keys.iter().copied().fold(month, Request::by))
 }
 
 fn labels(row: &Row, table: &SheetTable) -> Vec<String> {

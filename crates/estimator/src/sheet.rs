@@ -99,7 +99,8 @@ impl SheetTable {
         cell
     }
 
-    fn label(&self, row: usize, key: Dimension) -> Option<&str> {
+    /// The label of the row at a position of the sheet.
+    pub(crate) fn label(&self, row: usize, key: Dimension) -> Option<&str> {
         let position = self.keys.iter().position(|other| *other == key)?;
         Some(self.sheet.rows[row].labels[self.key_positions[position]].as_str())
     }

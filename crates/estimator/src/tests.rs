@@ -3,6 +3,7 @@
 mod changes;
 mod daytime;
 mod hidden;
+mod legacy;
 mod one_number;
 mod operator;
 mod requests;

@@ -1,6 +1,7 @@
 //! Tables of pairs of places as square matrices, for transport models: OMX, XLSX and CSV.
 //!
 //! A pair has a number only if the release publishes one, and is hidden otherwise, whether or not `data.csv` lists it.
+//! A table has two sets of files: its estimates below `flows/estimates/`, and its measurements.
 
 mod omx;
 mod pooled;
@@ -8,6 +9,7 @@ mod square;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use estimator::{ColumnEstimates, ReleaseEstimates};
 use publication::dimension::{self, Dimension};
 use publication::pools::{ReleasePools, is_pool};
 use publication::{
@@ -21,6 +23,9 @@ use crate::tables::Facts;
 
 /// 1,000 zones: beyond them, matrices have only the zones with a published pair.
 const ALL_ZONES_MOST: usize = 1_000;
+
+/// The folder of the matrices of estimates.
+const ESTIMATES: &str = "estimates";
 
 /// The matrices of one table.
 struct Flows {
@@ -60,6 +65,7 @@ struct Matrix {
 /// [`crate::Wrong`] when one cannot be written.
 pub(crate) fn files(
     (publication, weighted): (&Publication, Option<&Weighted>),
+    estimates: &ReleaseEstimates,
     facts: &Facts,
 ) -> Result<Vec<File>> {
     let sheet = &publication.sheet;
@@ -67,18 +73,27 @@ pub(crate) fn files(
     for (at, row) in sheet.rows.iter().enumerate() {
         tables.entry(row.level.as_str()).or_default().push((at, row));
     }
-    let (mut files, mut notes) = (Vec::new(), notes(facts));
+    let (mut files, mut notes) = (Vec::new(), notes(facts, estimates));
     let pools = ReleasePools::read(&publication.path, &publication.manifest)
         .map_err(|cause| Wrong::writing("flows")(&cause))?;
     notes.extend(pools.tables.iter().map(|(table, pools)| pooled::note(table, pools)));
     let shared = notes.clone();
-    for (name, rows) in tables {
-        let Some(flows) = Flows::of((name, &rows), (sheet, weighted), &facts.geography) else {
+    let mut sets = Vec::new();
+    for (table, rows) in &tables {
+        let estimated = estimated_columns(estimates.of_table(table));
+        sets.extend(
+            (!estimated.is_empty()).then(|| (format!("{ESTIMATES}/{table}"), *table, estimated)),
+        );
+        sets.push(((*table).to_owned(), *table, measured_columns(sheet, rows, weighted)));
+    }
+    for (name, table, columns) in sets {
+        let Some(flows) = Flows::of((&name, &tables[table]), sheet, &columns, &facts.geography)
+        else {
             continue;
         };
         let ([from, to], zones) = (flows.ends.map(Dimension::name), flows.zones.len());
         notes.push(format!("{name}: {zones} zones; rows are {from}, and columns are {to}."));
-        if let Some(pools) = pools.tables.get(name) {
+        if let Some(pools) = pools.tables.get(table) {
             files.extend(pooled::files(&flows, pools)?);
         }
         let mut fitting = |format: &str, cells: usize| {
@@ -120,28 +135,36 @@ pub fn has_matrices(manifest: &Manifest) -> bool {
 }
 
 /// What a modeller must know.
-fn notes(facts: &Facts) -> Vec<String> {
+fn notes(facts: &Facts, estimates: &ReleaseEstimates) -> Vec<String> {
     let mark = if facts.synthetic { " (synthetic people)" } else { "" };
     let own = [
         format!("{}{mark}. Release {} of {}.", facts.title, facts.id, facts.publisher),
         format!("Licence: {}, {}", facts.licence.name, facts.licence.url),
         crate::words::hidden(),
         crate::words::missing(),
-        "OMX has NaN for both. A sum of published pairs lacks the hidden ones, so take totals from the release's own \
+        "OMX has NaN for both. A sum of published pairs lacks the hidden ones and is a lower bound, so take totals from the release's own \
          tables. Every pair of a zone that is not listed is hidden."
             .to_owned(),
         "Values are totals of the loaded days, unless a matrix is named average_day. `people` counts each person once in a pair. \
          Matrices with _weighted are of the adult population, and the others of customers. data.csv has the intervals."
             .to_owned(),
     ];
-    own.into_iter().chain(facts.notes.iter().cloned()).collect()
+    let of_estimates = (!estimates.is_empty()).then(|| {
+        format!(
+            "For a model, use the matrices in {ESTIMATES}/: they have the figures of the portal's pages, and those with _low \
+             and _high the ends of their 95 % ranges. `daily_trips` is of an average day. A pair with a value and no number in \
+             _high is a lower bound. The other matrices are measurements."
+        )
+    });
+    own.into_iter().chain(of_estimates).chain(facts.notes.iter().cloned()).collect()
 }
 
 impl Flows {
     /// The matrices of a table, if it has two keys with the same kind of place; rows come with their positions.
     fn of(
         (name, rows): (&str, &[(usize, &Row)]),
-        (sheet, weighted): (&Sheet, Option<&Weighted>),
+        sheet: &Sheet,
+        columns: &[Column<'_>],
         land: &Geography,
     ) -> Option<Self> {
         let used =
@@ -164,7 +187,7 @@ impl Flows {
             }
         }
         let mut matrices = Vec::<Matrix>::new();
-        for column in columns(sheet, rows, weighted) {
+        for column in columns {
             let is_of_trips = from.1.name().starts_with("origin");
             let measure = column.name(if is_of_trips { "trips" } else { "rows" });
             for (labels, rows) in &slices {
@@ -244,44 +267,75 @@ fn zones(
     zones
 }
 
-/// People or one of their sums, of customers or of the population.
+/// The numbers of some matrices.
 #[derive(Clone, Copy)]
-struct Column<'own>(Option<Measure>, Option<&'own Weighted>);
+enum Column<'own> {
+    /// People or one of their sums, of customers or of the population.
+    Measured { sum: Option<Measure>, weighted: Option<&'own Weighted> },
+    /// The value or an end of the range, by its position in [`ENDS`].
+    Estimated { estimates: &'own ColumnEstimates, end: usize },
+}
+
+const ENDS: [&str; 3] = ["", "_low", "_high"];
 
 /// The columns in which a table has a value, the sums first; people in any case.
-fn columns<'own>(
+fn measured_columns<'own>(
     sheet: &Sheet,
     rows: &[(usize, &Row)],
     weighted: Option<&'own Weighted>,
 ) -> Vec<Column<'own>> {
-    let measures = sheet.measures.iter().copied().map(Some).chain([None]);
-    let all = measures.flat_map(|it| {
-        [Column(it, None)].into_iter().chain(weighted.map(|of| Column(it, Some(of))))
-    });
-    all.filter(|it| {
-        matches!(it, Column(None, None)) || rows.iter().any(|row| it.value(sheet, *row).is_some())
-    })
-    .collect()
+    let mut columns = Vec::new();
+    for sum in sheet.measures.iter().copied().map(Some).chain([None]) {
+        for weighted in [None].into_iter().chain(weighted.map(Some)) {
+            let column = Column::Measured { sum, weighted };
+            let is_of_customers = sum.is_none() && weighted.is_none();
+            if is_of_customers || rows.iter().any(|row| column.value(sheet, *row).is_some()) {
+                columns.push(column);
+            }
+        }
+    }
+    columns
+}
+
+/// The estimates of counts. All values come before the ranges, since a format may not hold every matrix.
+fn estimated_columns(estimates: &[ColumnEstimates]) -> Vec<Column<'_>> {
+    let mut counts: Vec<&ColumnEstimates> =
+        estimates.iter().filter(|column| column.is_count()).collect();
+    counts.sort_by_key(|estimates| estimates.column == "people");
+    let columns = (0..ENDS.len())
+        .flat_map(|end| counts.iter().map(move |&estimates| Column::Estimated { estimates, end }));
+    columns.collect()
 }
 
 impl Column<'_> {
     fn name(self, of_rows: &str) -> String {
-        let name =
-            self.0.map_or("people", |it| if it == Measure::Rows { of_rows } else { it.name() });
-        format!("{name}{}", if self.1.is_some() { "_weighted" } else { "" })
+        match self {
+            Self::Measured { sum, weighted } => {
+                let name =
+                    sum.map_or(
+                        "people",
+                        |sum| if sum == Measure::Rows { of_rows } else { sum.name() },
+                    );
+                format!("{name}{}", if weighted.is_some() { "_weighted" } else { "" })
+            }
+            Self::Estimated { estimates, end } => format!("{}{}", estimates.name, ENDS[end]),
+        }
     }
 
     fn value(self, sheet: &Sheet, (at, row): (usize, &Row)) -> Option<i64> {
         let people = row.people?;
         match self {
-            Self(None, None) => Some(people.value),
-            Self(Some(own), None) => {
-                Some((*row.sums.get(sheet.measures.iter().position(|it| *it == own)?)?)?.value)
+            Self::Measured { sum: None, weighted: None } => Some(people.value),
+            Self::Measured { sum: Some(sum), weighted: None } => {
+                Some((*row.sums.get(sheet.measures.iter().position(|it| *it == sum)?)?)?.value)
             }
             // The columns of people come before those of a sum.
-            Self(own, Some(weighted)) => {
-                let before = own.map_or(0, |_| Weighted::columns(&[]).count());
-                weighted.values(at, own.as_slice()).nth(before)?
+            Self::Measured { sum, weighted: Some(weighted) } => {
+                let before = sum.map_or(0, |_| Weighted::columns(&[]).count());
+                weighted.values(at, sum.as_slice()).nth(before)?
+            }
+            Self::Estimated { estimates, end } => {
+                crate::estimates::counts(estimates, sheet, row)[end]
             }
         }
     }

@@ -10,6 +10,7 @@
 mod bundle;
 mod dcat;
 mod error;
+mod estimates;
 mod file;
 mod flows;
 mod frictionless;
@@ -36,7 +37,9 @@ pub use geoparquet::geoparquet;
 pub use json_stat::json_stat;
 pub use places::{drawn, geometry_type};
 pub use registry::registry_entry;
-pub use release::{About, files, files_without, matrices, written};
+#[doc(hidden)]
+pub use release::Export;
+pub use release::{About, files, matrices, written};
 pub use sdmx::{sdmx_csv, sdmx_structure};
 #[doc(hidden)]
 pub use tables::MonthBudget;

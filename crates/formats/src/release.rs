@@ -1,9 +1,10 @@
-//! A published release as the neutral tables of `formats`: what `data.csv` and `weighted.csv` say, and nothing more.
+//! A published release as the neutral tables of `formats`: what `data.csv` and `weighted.csv` say, and their estimates.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use ::error::{Error, Result};
+use estimator::{ColumnEstimates, ReleaseEstimates};
 use publication::baselines::BaselineDays;
 use publication::dimension::{self, Dimension};
 use publication::grid::Grid;
@@ -14,7 +15,7 @@ use reference::Geography;
 
 use crate::{
     Cell, Code, Facts, File, Key, Kind, Level, Licence, Measure, Shape, Status, Table, Tables,
-    Value, Wrong,
+    Value, Wrong, estimates,
 };
 
 /// What the exports say about a release beyond its manifest.
@@ -36,82 +37,7 @@ pub fn files(
     licence: Licence,
     geography: Arc<Geography>,
 ) -> Result<Vec<File>> {
-    files_without(&[], publication, about, licence, geography, None)
-}
-
-/// The same without some files of the folder, and with the `budget` of its month for the registry's entry.
-///
-/// # Errors
-/// As [`files`].
-#[doc(hidden)]
-pub fn files_without(
-    withheld: &[String],
-    publication: &Publication,
-    about: About<'_>,
-    licence: Licence,
-    geography: Arc<Geography>,
-    budget: Option<crate::MonthBudget>,
-) -> Result<Vec<File>> {
-    let is_given = |name: &str| withheld.iter().all(|other| other != name);
-    let flows = matrices(publication, about, (licence.clone(), Arc::clone(&geography)))?;
-    let tables = checked(publication, about, licence, geography)?.with_budget(budget);
-    let given = [
-        ("data.csv", Kind::Csv),
-        ("data.csv-metadata.json", Kind::Csvw),
-        ("data.parquet", Kind::Parquet),
-        ("manifest.json", Kind::Manifest),
-        ("report.html", Kind::Page),
-    ];
-    // Files that not every release has.
-    let more = [
-        ("finest.csv", Kind::Finest),
-        (Weighted::FILE, Kind::Weighted),
-        (Weighted::PARQUET, Kind::WeightedParquet),
-        (publication::Metrics::FILE, Kind::Metrics),
-    ];
-    let more = more.into_iter().filter(|it| publication.manifest.files.contains_key(it.0));
-    let proof =
-        Some(("release.tlog-proof", Kind::Proof)).filter(|it| publication.path.join(it.0).exists());
-    let read = |(name, kind): (&str, Kind)| {
-        let path = publication.path.join(name);
-        let bytes = std::fs::read(&path).map_err(|cause| {
-            Error::fault(error::Code::F01, format!("cannot read: {cause}"))
-                .caused_by(cause)
-                .at(path.display())
-        })?;
-        Ok(File { path: name.to_owned(), kind, bytes })
-    };
-    let mut given = given
-        .into_iter()
-        .chain(more)
-        .chain(proof)
-        .filter(|(name, _)| is_given(name))
-        .map(read)
-        .collect::<Result<Vec<_>>>()?;
-    let weighted = weighted(publication)?;
-    given.extend(
-        crate::spain::viajes(publication, weighted.as_ref()).map_err(|cause| fault(&cause))?,
-    );
-    given.extend(flows);
-    let mut made = crate::every_file(&tables, &given).map_err(|cause| fault(&cause))?;
-    // Catalogues list neither the evidence, the code lists nor the proofs of single files.
-    let listed =
-        publication.manifest.files.keys().map(String::as_str).filter(|name| is_given(name));
-    for name in listed.clone().filter(|it| it.starts_with("evidence.")) {
-        made.push(read((name, Kind::Evidence))?);
-    }
-    for name in listed.clone().filter(|it| {
-        [Grid::FILE, ReleasePools::FILE, BaselineDays::FILE, publication::REPORT_SCRIPT]
-            .contains(it)
-    }) {
-        made.push(read((name, Kind::Manifest))?);
-    }
-    let proofs = listed.chain(["manifest.json"]).map(|it| format!("{it}.tlog-proof"));
-    for name in proofs.filter(|it| publication.path.join(it).exists()) {
-        made.push(read((&name, Kind::Proof))?);
-    }
-    made.splice(0..0, given);
-    Ok(made)
+    Export::new(publication, about, licence, geography).files(&[], None)
 }
 
 /// The files that `write` makes of a release, such as [`crate::xlsx`].
@@ -124,7 +50,7 @@ pub fn written<T>(
     (licence, geography): (Licence, Arc<Geography>),
     write: impl FnOnce(&Tables) -> crate::Result<T>,
 ) -> Result<T> {
-    write(&checked(publication, about, licence, geography)?).map_err(|cause| fault(&cause))
+    Export::new(publication, about, licence, geography).written(write)
 }
 
 /// The tables of pairs of places as matrices in OMX, XLSX and CSV; none if the release has no such table.
@@ -136,21 +62,139 @@ pub fn matrices(
     about: About<'_>,
     (licence, geography): (Licence, Arc<Geography>),
 ) -> Result<Vec<File>> {
-    let facts = facts(publication, about, licence, geography);
-    crate::flows::files((publication, weighted(publication)?.as_ref()), &facts)
-        .map_err(|cause| fault(&cause))
+    Export::new(publication, about, licence, geography).matrices()
 }
 
-fn checked(
-    publication: &Publication,
-    about: About<'_>,
-    licence: Licence,
-    geography: Arc<Geography>,
-) -> Result<Tables> {
-    let facts = facts(publication, about, licence, geography);
-    let land = Arc::clone(&facts.geography);
-    let tables = tables(publication, weighted(publication)?.as_ref(), &land);
-    Tables::new(facts, tables).map_err(|cause| fault(&cause))
+/// A release on its way into other formats.
+#[doc(hidden)]
+pub struct Export<'release> {
+    publication: &'release Publication,
+    facts: Facts,
+    estimates: ReleaseEstimates,
+}
+
+impl<'release> Export<'release> {
+    /// Of its measurements alone.
+    #[must_use]
+    pub fn new(
+        publication: &'release Publication,
+        about: About<'_>,
+        licence: Licence,
+        geography: Arc<Geography>,
+    ) -> Self {
+        let facts = facts(publication, about, licence, geography);
+        Self { publication, facts, estimates: ReleaseEstimates::default() }
+    }
+
+    /// The same with estimates beside them.
+    #[must_use]
+    pub fn with_estimates(mut self, estimates: ReleaseEstimates) -> Self {
+        if !estimates.is_empty() {
+            let releases = Vec::from_iter(estimates.releases()).join(", ");
+            self.facts
+                .notes
+                .insert(0, format!("{} The estimates rest on: {releases}.", estimates::NOTE));
+        }
+        Self { estimates, ..self }
+    }
+
+    /// As [`written`].
+    ///
+    /// # Errors
+    /// A fault when the format cannot hold the release.
+    pub fn written<T>(&self, write: impl FnOnce(&Tables) -> crate::Result<T>) -> Result<T> {
+        write(&self.checked()?).map_err(|cause| fault(&cause))
+    }
+
+    /// As [`matrices`].
+    ///
+    /// # Errors
+    /// A fault when a format cannot hold the release.
+    pub fn matrices(&self) -> Result<Vec<File>> {
+        let weighted = weighted(self.publication)?;
+        crate::flows::files((self.publication, weighted.as_ref()), &self.estimates, &self.facts)
+            .map_err(|cause| fault(&cause))
+    }
+
+    fn checked(&self) -> Result<Tables> {
+        let weighted = weighted(self.publication)?;
+        let tables =
+            tables(self.publication, weighted.as_ref(), &self.estimates, &self.facts.geography);
+        Tables::new(self.facts.clone(), tables).map_err(|cause| fault(&cause))
+    }
+
+    /// Every file but some of the folder, with the `budget` of its month for the registry's entry.
+    ///
+    /// # Errors
+    /// As [`files`].
+    pub fn files(
+        &self,
+        withheld: &[String],
+        budget: Option<crate::MonthBudget>,
+    ) -> Result<Vec<File>> {
+        let publication = self.publication;
+        let is_given = |name: &str| withheld.iter().all(|other| other != name);
+        let flows = self.matrices()?;
+        let tables = self.checked()?.with_budget(budget);
+        let given = [
+            ("data.csv", Kind::Csv),
+            ("data.csv-metadata.json", Kind::Csvw),
+            ("data.parquet", Kind::Parquet),
+            ("manifest.json", Kind::Manifest),
+            ("report.html", Kind::Page),
+        ];
+        // Files that not every release has.
+        let more = [
+            ("finest.csv", Kind::Finest),
+            (Weighted::FILE, Kind::Weighted),
+            (Weighted::PARQUET, Kind::WeightedParquet),
+            (publication::Metrics::FILE, Kind::Metrics),
+        ];
+        let more = more.into_iter().filter(|it| publication.manifest.files.contains_key(it.0));
+        let proof = Some(("release.tlog-proof", Kind::Proof))
+            .filter(|it| publication.path.join(it.0).exists());
+        let read = |(name, kind): (&str, Kind)| {
+            let path = publication.path.join(name);
+            let bytes = std::fs::read(&path).map_err(|cause| {
+                Error::fault(error::Code::F01, format!("cannot read: {cause}"))
+                    .caused_by(cause)
+                    .at(path.display())
+            })?;
+            Ok(File { path: name.to_owned(), kind, bytes })
+        };
+        let mut given = given
+            .into_iter()
+            .chain(more)
+            .chain(proof)
+            .filter(|(name, _)| is_given(name))
+            .map(read)
+            .collect::<Result<Vec<_>>>()?;
+        let weighted = weighted(publication)?;
+        given.extend(
+            crate::spain::viajes(publication, weighted.as_ref(), &self.estimates)
+                .map_err(|cause| fault(&cause))?,
+        );
+        given.extend(flows);
+        let mut made = crate::every_file(&tables, &given).map_err(|cause| fault(&cause))?;
+        // Catalogues list neither the evidence, the code lists nor the proofs of single files.
+        let listed =
+            publication.manifest.files.keys().map(String::as_str).filter(|name| is_given(name));
+        for name in listed.clone().filter(|it| it.starts_with("evidence.")) {
+            made.push(read((name, Kind::Evidence))?);
+        }
+        for name in listed.clone().filter(|it| {
+            [Grid::FILE, ReleasePools::FILE, BaselineDays::FILE, publication::REPORT_SCRIPT]
+                .contains(it)
+        }) {
+            made.push(read((name, Kind::Manifest))?);
+        }
+        let proofs = listed.chain(["manifest.json"]).map(|it| format!("{it}.tlog-proof"));
+        for name in proofs.filter(|it| publication.path.join(it).exists()) {
+            made.push(read((&name, Kind::Proof))?);
+        }
+        made.splice(0..0, given);
+        Ok(made)
+    }
 }
 
 fn weighted(publication: &Publication) -> Result<Option<Weighted>> {
@@ -269,7 +313,12 @@ fn by(keys: &[Key]) -> String {
     }
 }
 
-fn tables(publication: &Publication, weighted: Option<&Weighted>, land: &Geography) -> Vec<Table> {
+fn tables(
+    publication: &Publication,
+    weighted: Option<&Weighted>,
+    estimates: &ReleaseEstimates,
+    land: &Geography,
+) -> Vec<Table> {
     let (sheet, days) = (&publication.sheet, days(&publication.manifest));
     let mut levels: Vec<(&str, Vec<&Row>)> = Vec::new();
     for row in &sheet.rows {
@@ -291,7 +340,14 @@ fn tables(publication: &Publication, weighted: Option<&Weighted>, land: &Geograp
     let tables = levels.into_iter().map(|(name, rows)| {
         let first = next;
         next += rows.len();
-        table(sheet, (name, sparse.get(name).copied()), &rows, land, weighted.map(|it| (it, first)))
+        table(
+            sheet,
+            (name, sparse.get(name).copied()),
+            &rows,
+            land,
+            weighted.map(|it| (it, first)),
+            estimates.of_table(name),
+        )
     });
     let named = |mut table: Table| {
         table.title.push_str(&days);
@@ -327,6 +383,7 @@ fn table(
     rows: &[&Row],
     land: &Geography,
     weighted: Option<(&Weighted, usize)>,
+    estimates: &[ColumnEstimates],
 ) -> Table {
     // For each dimension of the table: its position in a row.
     let own = sheet.keys.iter().enumerate();
@@ -351,12 +408,17 @@ fn table(
         if let Some((weighted, first)) = weighted {
             add_weighted(&mut cell, weighted, first + at);
         }
+        let absent = if cell.status == Status::Missing { Value::Missing } else { Value::Hidden };
+        cell.values.extend(
+            estimates.iter().flat_map(|column| estimates::values(column, sheet, row, absent)),
+        );
         cells.insert(place.collect::<Vec<_>>(), cell);
     }
     let mut measures = measures(sheet);
     if let Some((weighted, _)) = weighted {
         measures.extend(of_population(&measures, weighted));
     }
+    measures.extend(estimates.iter().flat_map(estimates::measures));
     let number = |place: &Vec<Option<usize>>| {
         place
             .iter()

@@ -1,8 +1,9 @@
 //! Trips in the columns of the open mobility data of Spain's transport ministry (MITMS, version 2), with ours beside them.
 //!
 //! A column that a table does not have is `NA`, as in the ministry's files. Ours are of a month and of parts of the day, and
-//! count customers; the ministry's are of a day and an hour, and are weighted to the population, as our last columns are.
+//! count customers; the ministry's are of a day and an hour, and are weighted to the population, as our estimates are.
 
+use estimator::{ColumnEstimates, ReleaseEstimates};
 use publication::dimension::Dimension;
 use publication::{ALL, HIDDEN, Measure, Publication, Row, Weighted};
 use reference::for_sheet;
@@ -17,6 +18,9 @@ const THEIRS: &str = "fecha|periodo|origen|destino|distancia|actividad_origen|ac
 /// Ours, after them.
 const OURS: &str =
     "level|people|people_lo|people_hi|rows_lo|rows_hi|kilometres_lo|kilometres_hi|status";
+
+/// The measures whose estimates come last, each with the ends of its range.
+const ESTIMATED: [&str; 2] = ["trips", "kilometres"];
 
 const ABSENT: &str = "NA";
 
@@ -43,6 +47,7 @@ const KEYS: [&[Dimension]; 12] = [
 pub(crate) fn viajes(
     publication: &Publication,
     weighted: Option<&Weighted>,
+    estimates: &ReleaseEstimates,
 ) -> Result<Option<File>> {
     let sheet = &publication.sheet;
     let label = |row: &Row, keys: &[Dimension]| {
@@ -64,6 +69,8 @@ pub(crate) fn viajes(
     let wrong = Wrong::writing("viajes.csv");
     let mut out = csv::WriterBuilder::new().delimiter(b'|').from_writer(Vec::new());
     let more = weighted.iter().flat_map(|it| Weighted::columns(&it.measures));
+    let estimated = if estimates.is_empty() { &[][..] } else { &ESTIMATED };
+    let more = more.chain(estimated.iter().flat_map(|name| ColumnEstimates::headers_of(name)));
     out.write_record(THEIRS.split('|').chain(OURS.split('|')).map(str::to_owned).chain(more))
         .map_err(|it| wrong(&it))?;
     for (at, row, people) in flows.filter_map(|(at, it)| Some((at, it, it.people?))) {
@@ -88,6 +95,10 @@ pub(crate) fn viajes(
         let fields = fields.chain([people.value, people.lo, people.hi].map(|it| it.to_string()));
         let fields = fields.chain([trips_lo, trips_hi, km_lo, km_hi, row.status().to_owned()]);
         let more = weighted.iter().flat_map(|it| it.values(at, &it.measures));
+        let more = more.chain(estimated.iter().flat_map(|name| {
+            let column = estimates.of_table(&row.level).iter().find(|column| column.name == *name);
+            column.map_or([None; 3], |column| crate::estimates::counts(column, sheet, row))
+        }));
         let fields = fields.chain(more.map(|it| it.map_or(ABSENT.to_owned(), |it| it.to_string())));
         out.write_record(fields).map_err(|it| wrong(&it))?;
     }

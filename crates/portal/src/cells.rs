@@ -1,6 +1,7 @@
 //! A number as pages print it: an estimate, or a measurement from a cut through a released table.
 //!
-//! A cut has one column along one key, where the other keys have given values. Only the pages of releases show them.
+//! A cut has one column along one key, where the other keys have given values. Only the pages of releases show them, each
+//! behind its estimate.
 //! The rows are those that the gate gives to the caller; this module only selects among them.
 
 mod change;
@@ -12,7 +13,7 @@ use arrow::datatypes::{DataType, Float64Type};
 use error::{Code, Error, Result};
 pub use estimator::PoolMembers;
 use estimator::measure::Unit;
-use estimator::{Estimate, State};
+use estimator::{Estimate, Figure, State};
 use publication::dimension::Dimension;
 use publication::{ALL, HIDDEN, MISSING, Measure, OUTAGE, PLACE_ERROR, RANGE_ENDS};
 use query::Table;
@@ -43,7 +44,7 @@ pub struct Cell {
     /// The digits after the point that its numbers are printed with.
     pub decimals: u8,
     pub is_percent: bool,
-    /// Whether it is shown as a sum that lacks hidden parts.
+    /// Whether it is a sum that lacks hidden parts, and so leads with its lower end.
     pub is_partial: bool,
     /// How it differs from the other side of its view's comparison; null without one.
     pub comparison: serde_json::Value,
@@ -59,6 +60,9 @@ pub struct Cell {
     /// Of a share of a profile: 100 times its ratio to that of everybody.
     pub index: Option<f64>,
     pub index_ends: (f64, f64),
+    /// On the page of a release, the measurement that an estimate stands for.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub measured: Option<Box<Self>>,
 }
 
 impl Cell {
@@ -83,6 +87,7 @@ impl Cell {
                 u8::from(estimate.unit == Unit::Percent)
             },
             is_percent: estimate.unit == Unit::Percent,
+            is_partial: estimate.lacks_parts,
             comparison: estimate
                 .comparison
                 .as_ref()
@@ -92,6 +97,21 @@ impl Cell {
             place_error: estimate.place_error,
             outage: estimate.outage,
             ..Self::default()
+        }
+    }
+
+    /// The estimate of this measurement, which it keeps beside it. A hidden cell stays hidden.
+    pub fn estimated(self, figure: Option<Figure>) -> Self {
+        let figure = figure.filter(|_| self.value.is_some());
+        let is_withheld = self.value.is_some() && figure.is_none();
+        Self {
+            value: figure.map(|figure| figure.value),
+            lo: figure.map_or(0.0, |figure| figure.low),
+            hi: figure.map_or(0.0, |figure| figure.high.unwrap_or(figure.value)),
+            range: figure.map(|figure| (figure.low, figure.high)),
+            status: if is_withheld { HIDDEN.to_owned() } else { self.status.clone() },
+            measured: Some(Box::new(self.clone())),
+            ..self
         }
     }
 
@@ -191,14 +211,12 @@ pub fn cut(
             range: number(&least).filter(|_| is_wider).map(|it| (it, number(&most))),
             decimals,
             is_percent: decimals > 0,
-            is_partial: false,
-            comparison: serde_json::Value::Null,
-            releases: Vec::new(),
             status: status.unwrap_or_else(|| HIDDEN.to_owned()),
             place_error: number(&errors),
             outage: number(&outages).filter(|it| *it > 0.0),
             index: number(&index),
             index_ends: number(&index_ends.0).zip(number(&index_ends.1)).unwrap_or_default(),
+            ..Cell::default()
         }
     };
     Ok((0..rows.num_rows()).map(cell).collect())

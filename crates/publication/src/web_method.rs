@@ -195,6 +195,7 @@ impl Manifest {
                 MARKINGS,
                 crate::customers::NIGHTS,
                 crate::manifest::LEARNED,
+                crate::zone_masts::PLACES,
             ]
             .contains(&key.as_str())
                 && !key.starts_with(crate::locale::PREFIX)

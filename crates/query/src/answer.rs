@@ -48,6 +48,10 @@ pub struct Rows {
     pub in_ranges: bool,
     /// Whether its sheets are of adults.
     pub is_weighted: bool,
+    /// Whether the method misses an unknown part of some number.
+    pub has_lower_bounds: bool,
+    /// Whether some count of adults in stays or trips has only those who were seen.
+    pub has_people_seen: bool,
 }
 
 /// A cell that shares a row of the aggregate with the cells of other questions.
@@ -73,18 +77,23 @@ impl Rows {
             emptied: BTreeSet::new(),
             in_ranges: false,
             is_weighted: false,
+            has_lower_bounds: false,
+            has_people_seen: false,
         }
     }
 
     /// Adds the published answer of a question. A number that no answer has for a group stays NULL.
     /// With `corrections`, the sheet is that of their adults.
+    ///
+    /// # Errors
+    /// A fault when a release behind the corrections cannot be read.
     pub fn add(
         &mut self,
         asked: &Asked,
         sheet: &Sheet,
         readings: &Readings,
         corrections: Option<&Corrections<'_>>,
-    ) -> Vec<Placement> {
+    ) -> Result<Vec<Placement>> {
         let (mut placements, shares_rows) = (Vec::new(), asked.outputs.contains(&Output::Absent));
         let (question, layout) = (&asked.question, &asked.layout);
         if asked.adds_months {
@@ -127,17 +136,19 @@ impl Rows {
                 });
                 let constants = question.constants.iter().map(|it| (*it.0, it.1.as_str()));
                 let bins: Bins<'_> = labels.chain(constants).collect();
-                if let Some((allowance, cell)) =
-                    sheet.allowance.filter(|_| self.in_ranges).zip(cell.as_mut())
-                {
+                if let Some((allowance, cell)) = sheet.allowance.zip(cell.as_mut()) {
                     let asked = question.filters.iter().filter(|it| it.1.len() == 1);
                     let asked = asked.filter_map(|it| Some((*it.0, it.1.first()?.as_str())));
                     let mut known: Bins<'_> = bins.clone().into_iter().chain(asked).collect();
                     known.retain(|dimension, _| question.selection.merge(*dimension).is_none());
-                    cell.widen(allowance, &known);
+                    self.has_lower_bounds |= cell.has_lower_bound(allowance, &known);
+                    if self.in_ranges {
+                        cell.widen(allowance, &known);
+                    }
                 }
-                if let Some((corrections, cell)) = corrections.zip(cell.as_mut()) {
-                    cell.correct(|measure| corrections.figure(positions, measure, self.in_ranges));
+                if let Some(cell) = cell.as_mut().filter(|_| self.is_weighted) {
+                    let is_estimated = cell.correct(corrections, positions, self.in_ranges)?;
+                    self.has_people_seen |= !is_estimated && counts_people_in_places(asked);
                 }
                 for (set, (own, _)) in sets() {
                     let key = |at: usize| own.contains(&at).then(|| keys[at](&bins));
@@ -146,7 +157,7 @@ impl Rows {
                 }
             }
         }
-        placements
+        Ok(placements)
     }
 
     /// Adds a cell, and returns its row unless it is hidden; `key` has no value for a key that it is not grouped by.
@@ -265,6 +276,17 @@ impl Rows {
         RecordBatch::try_new(self.schema, columns)
             .map_err(|cause| Error::fault_from(Code::F03, cause))
     }
+}
+
+/// Whether a question prints people who count only if their phones showed a stay or a trip.
+fn counts_people_in_places(asked: &Asked) -> bool {
+    let question = &asked.question;
+    let cohorts = question.selection.cohorts.iter().map(|cohort| cohort.view);
+    let mut views = cohorts.chain([question.view]);
+    asked.outputs.contains(&Output::Answer(Answered::People))
+        && views.any(|view| {
+            matches!(view, View::Stay | View::ZonePresence | View::Trip | View::StaySite)
+        })
 }
 
 /// Customers without a home have no weight, since the others' weights stand for all adults. So a sum of adults over
@@ -419,12 +441,31 @@ impl<'cell> Cell<'cell> {
         }
     }
 
-    /// Replaces its people and each published sum by the corrected figure, where there is one.
-    fn correct(&mut self, corrected: impl Fn(Option<Measure>) -> Option<Estimate>) {
-        self.people = corrected(None).unwrap_or(self.people);
+    /// Whether the range of any of its numbers has no upper end.
+    fn has_lower_bound(&self, allowance: Allowance, bins: &Bins<'_>) -> bool {
+        let bin = |key: Dimension| bins.get(&key).copied().filter(|label| *label != ALL);
+        let mut measures = self.sheet.measures.iter().copied().map(Some).chain([None]);
+        measures.any(|measure| allowance.range(self.people, measure, &bin)[1].is_none())
+    }
+
+    /// Replaces its people and each published sum by the estimate of the rows at some positions, where there is one.
+    /// Returns whether its people have one.
+    fn correct(
+        &mut self,
+        corrections: Option<&Corrections<'_>>,
+        positions: &[usize],
+        in_ranges: bool,
+    ) -> Result<bool> {
+        let Some(corrections) = corrections else { return Ok(false) };
         for (sum, measure) in self.sums.iter_mut().zip(&self.sheet.measures) {
-            *sum = sum.map(|weighted| corrected(Some(*measure)).unwrap_or(weighted));
+            if let Some(weighted) = sum {
+                *weighted =
+                    corrections.figure(positions, Some(*measure), in_ranges)?.unwrap_or(*weighted);
+            }
         }
+        let people = corrections.figure(positions, None, in_ranges)?;
+        self.people = people.unwrap_or(self.people);
+        Ok(people.is_some())
     }
 
     /// A number with the ends of its interval; none of a sum that one person may dominate.

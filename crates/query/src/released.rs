@@ -579,7 +579,7 @@ impl Released {
     }
 
     /// The current releases of some products that may be read, with those of the partner's own zones.
-    pub(super) fn readable(&self, products: &[&'static str]) -> Result<Readable> {
+    pub(crate) fn readable(&self, products: &[&'static str]) -> Result<Readable> {
         let mut parts = PartsByProduct::new();
         for product in products.iter().filter(|product| self.is_open(product)) {
             for month in self.months(product) {
@@ -630,7 +630,9 @@ impl Described {
         } else {
             format!("{about}; all releases, including superseded ones")
         };
-        Self { schema: RELEASED, name, summary: about, columns, comments }
+        let summary =
+            format!("{about}; measurements, whose estimates are in the schema {ESTIMATES}");
+        Self { schema: RELEASED, name, summary, columns, comments }
     }
 
     /// Whether the table was published or is estimated from what was, so that its rows are free to read.

@@ -28,6 +28,7 @@ use arrow::datatypes::{DataType, SchemaRef};
 use engine::publish;
 use engine::run::{Due, Partner, Run, Use};
 use error::Code;
+use estimator::Estimator;
 use ledger::disk::Machine;
 use planning::plan::PrivatePlan;
 use planning::policy::questions;
@@ -464,6 +465,7 @@ impl<'run> QuerySession<'run> {
     #[doc(hidden)]
     pub fn pay_and_tell(&self, decision: &Decision, notices: &mut Notices) -> Result<Paying> {
         (notices.is_weighted, notices.of_statement) = (self.weighted, decision.notes.clone());
+        notices.has_ranges = self.ranges;
         if decision.explain {
             let rows = explain::rows(&self.explain(decision)?)?;
             let schema = rows.schema();
@@ -478,6 +480,10 @@ impl<'run> QuerySession<'run> {
         let (mut paid, mut anew) = (Vec::new(), Anew::new());
         self.affords(std::slice::from_ref(decision))?;
         let weighers = self.weighers(decision)?;
+        let products =
+            if weighers.is_empty() { Vec::new() } else { estimator::questions::products() };
+        let readable = self.planner.released.readable(&products)?;
+        let estimator = Estimator::new(&readable)?;
         let mut guards: Vec<SubtractionGuard<'_>> =
             answers.iter().map(|_| SubtractionGuard::default()).collect();
         let mut stopped = None;
@@ -494,11 +500,12 @@ impl<'run> QuerySession<'run> {
                 let rows = &mut answers[planned.slot];
                 let placements = if let Some(weigher) = weighers.get(&plan.period) {
                     let adults = weigher.weigh(plan, sheet).applied_to(sheet);
-                    let corrections =
-                        Corrections::of(&publication, |labelled| weigher.weigh(plan, labelled))?;
-                    rows.add(&planned.asked, &adults, &readings, corrections.as_ref())
+                    let corrections = Corrections::of(&publication, &estimator, |labelled| {
+                        weigher.weigh(plan, labelled)
+                    });
+                    rows.add(&planned.asked, &adults, &readings, corrections.as_ref())?
                 } else {
-                    rows.add(&planned.asked, sheet, &readings, None)
+                    rows.add(&planned.asked, sheet, &readings, None)?
                 };
                 guards[planned.slot].add(&planned.asked, &publication, &readings, &placements);
             }
@@ -514,6 +521,7 @@ impl<'run> QuerySession<'run> {
             last.notes.push(HIDDEN_PARTS.to_owned());
             notices.cautions.push((Caution::HiddenParts, HIDDEN_PARTS.to_owned()));
         }
+        notices.add_limits_of(&answers);
         let answers = answers
             .into_iter()
             .zip(&decision.facts)

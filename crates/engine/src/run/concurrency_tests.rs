@@ -46,7 +46,7 @@ fn release(root: &Path, plan: PrivatePlan, reserve: Budget, seed: u64) -> Result
         markings: 0,
         locale: std::collections::BTreeMap::new(),
         days_of_night_homes: None,
-        zone_masts: publication::zone_masts::ZoneMasts::new(),
+        masts: super::zone_masts::Masts::default(),
         calibrated: super::calibration::Calibrated::default(),
         synthetic: false,
         records: String::new(),

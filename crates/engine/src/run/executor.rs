@@ -80,8 +80,8 @@ pub(super) struct Executor<'executor> {
     pub locale: std::collections::BTreeMap<String, String>,
     /// From how many days a product took the homes of customers without an address.
     pub days_of_night_homes: Option<usize>,
-    /// The masts of the zones that the plan names.
-    pub zone_masts: publication::zone_masts::ZoneMasts,
+    /// The masts of the places that the plan may count.
+    pub masts: super::zone_masts::Masts,
     /// Whether the people were simulated.
     pub synthetic: bool,
     /// The version of the customer records.
@@ -310,7 +310,8 @@ impl Executor<'_> {
         corrections::record(corrected_by, manifest);
         // An answer that extends one of an earlier program keeps the corrections that it had.
         if corrected_by == Some(corrections::VERSION) {
-            publication::zone_masts::record(manifest, &self.zone_masts);
+            publication::zone_masts::record(manifest, &self.masts.zones);
+            publication::zone_masts::record_places(manifest, &self.masts.places);
         }
     }
 

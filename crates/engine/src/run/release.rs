@@ -103,7 +103,7 @@ impl Run<'_> {
             days_of_night_homes: (!plan.is_question()
                 && measurement::count::reads_night_homes(plan, snapshot))
             .then_some(snapshot.stays.days.len()),
-            zone_masts: super::zone_masts::of(plan, snapshot)?,
+            masts: super::zone_masts::of(plan, snapshot)?,
             synthetic: self.instance.config.synthetic,
             records: snapshot.homes.clone(),
             clock: self.clock,

@@ -67,7 +67,7 @@ fn release(
         markings: 0,
         locale: std::collections::BTreeMap::new(),
         days_of_night_homes: None,
-        zone_masts: publication::zone_masts::ZoneMasts::new(),
+        masts: super::zone_masts::Masts::default(),
         calibrated: super::calibration::Calibrated::default(),
         synthetic: true,
         records: String::new(),

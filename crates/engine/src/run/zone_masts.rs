@@ -1,4 +1,4 @@
-//! Counts the masts of the own zones that a plan names. It reads the list of masts, and never a person's row.
+//! Counts the masts of the places whose stays a plan may count. It reads the list of masts, and never a person's row.
 
 use std::collections::BTreeMap;
 
@@ -6,16 +6,26 @@ use error::Result;
 use planning::plan::PrivatePlan;
 use publication::dimension::Dimension;
 use publication::zone_masts::ZoneMasts;
-use reference::{Network, OwnZone};
+use reference::{Geography, Level, Network, OwnZone};
 use vault::Snapshot;
 
-/// Those of a plan; empty if it names no zone.
-pub(super) fn of(plan: &PrivatePlan, snapshot: &Snapshot) -> Result<ZoneMasts> {
+/// How many masts serve each place.
+#[derive(Default)]
+pub(super) struct Masts {
+    /// The own zones that a plan names.
+    pub zones: ZoneMasts,
+    /// The districts and authorities that have any.
+    pub places: ZoneMasts,
+}
+
+/// Those of a plan; empty if it counts no stays.
+pub(super) fn of(plan: &PrivatePlan, snapshot: &Snapshot) -> Result<Masts> {
     let dimensions = Dimension::ALL.into_iter().filter(|dimension| dimension.is_zone());
     let zones: Vec<&OwnZone> =
         dimensions.flat_map(|dimension| plan.zones(dimension)).map(|(_, zone)| zone).collect();
-    let Some(path) = snapshot.stays.masts.as_deref().filter(|_| !zones.is_empty()) else {
-        return Ok(ZoneMasts::new());
+    let is_needed = plan.view.is_of_stays() || !zones.is_empty();
+    let Some(path) = snapshot.stays.masts.as_deref().filter(|_| is_needed) else {
+        return Ok(Masts::default());
     };
     let of_sectors = masts_of_sectors(&vault::masts::read(path)?);
     let masts = |zone: &OwnZone| {
@@ -23,7 +33,10 @@ pub(super) fn of(plan: &PrivatePlan, snapshot: &Snapshot) -> Result<ZoneMasts> {
             .filter_map(|sector| of_sectors.get(&sector))
             .fold(0.0, |sum, masts| sum + masts)
     };
-    Ok(zones.into_iter().map(|zone| (zone.name.clone(), masts(zone))).collect())
+    Ok(Masts {
+        zones: zones.into_iter().map(|zone| (zone.name.clone(), masts(zone))).collect(),
+        places: masts_of_places(&of_sectors, &snapshot.geography),
+    })
 }
 
 /// A mast that gives a third of its people to a sector is a third of a mast there.
@@ -36,4 +49,17 @@ fn masts_of_sectors(network: &Network) -> BTreeMap<usize, f64> {
         }
     }
     masts
+}
+
+fn masts_of_places(of_sectors: &BTreeMap<usize, f64>, geography: &Geography) -> ZoneMasts {
+    let mut places = ZoneMasts::new();
+    for (sector, masts) in of_sectors {
+        for level in [Level::District, Level::Lad] {
+            let number = geography.number(*sector, level);
+            if let Some(code) = number.and_then(|number| geography.code(level, number)) {
+                *places.entry(code.to_owned()).or_default() += masts;
+            }
+        }
+    }
+    places
 }

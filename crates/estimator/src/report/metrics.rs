@@ -8,11 +8,12 @@ use error::Result;
 use publication::dimension::Dimension;
 use publication::{ALL, Metric, Metrics, Ratio, Sheet};
 
-use super::{Meaning, Reporter, labels, ratio, request};
+use super::{Meaning, Reporter, labels, ratio};
 use crate::calendar::measured_days;
 use crate::in_memory::HeldRelease;
 use crate::measure::{self, Measure};
 use crate::published::Table;
+use crate::released_columns::counts_by;
 use crate::request::{Form, When};
 use crate::sheet::SheetTable;
 
@@ -63,9 +64,9 @@ impl Reporter<'_> {
                 keys.iter().map(|key| metric.label(key.name()).to_owned()).collect();
             let figures = match answered.entry((measure.name, keys.clone())) {
                 Entry::Occupied(known) => known.into_mut(),
-                Entry::Vacant(new) => {
-                    new.insert(self.figures(&request(held, measure, &keys)?.in_form(form))?)
-                }
+                Entry::Vacant(new) => new.insert(
+                    self.figures(&counts_by(&held.manifest, measure, &keys)?.in_form(form))?,
+                ),
             };
             let scale = if form == Form::Share { 0.01 } else { 1.0 };
             metric.value =
@@ -88,8 +89,8 @@ impl Reporter<'_> {
         };
         let rows = held.sheet.level(&metric.level, &[Dimension::Combination]);
         let combinations = rows.map(|(labels, _)| labels[0]).filter(is_counted);
-        let sum =
-            request(held, &measure::AUDIENCE, &[])?.only(Dimension::Combination, combinations);
+        let sum = counts_by(&held.manifest, &measure::AUDIENCE, &[])?
+            .only(Dimension::Combination, combinations);
         Ok(self.figures(&sum)?.into_values().flatten().next().map(ratio))
     }
 
@@ -123,9 +124,9 @@ impl Reporter<'_> {
         let mut days = measured_days(&held.manifest);
         days.sort_by_key(|day| day.weekday().to_monday_zero_offset());
         for dates in days.chunk_by(|first, second| first.weekday() == second.weekday()) {
-            let means = self
-                .estimator
-                .estimate(&request(held, of_means, &keys)?.during(When::Days(dates.to_vec())))?;
+            let means = self.estimator.estimate(
+                &counts_by(&held.manifest, of_means, &keys)?.during(When::Days(dates.to_vec())),
+            )?;
             let first = dates[0].to_string();
             for mean in means.iter().flat_map(|answer| &answer.estimates) {
                 let Some(figure) = mean.figure() else { continue };

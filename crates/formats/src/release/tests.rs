@@ -130,7 +130,13 @@ flow,E08000003,E08000006,06-10,work,900,800,1000,4000,3500,4600,A
 flow,E08000006,E08000003,06-10,work,[c],[c],[c],[c],[c],[c],[c]
 outflow,E08000003,all,06-10,all,900,800,1000,4000,3500,4600,A
 ";
-    let file = crate::spain::viajes(&release("trips", "stays 1", data).1, None).unwrap().unwrap();
+    let file = crate::spain::viajes(
+        &release("trips", "stays 1", data).1,
+        None,
+        &ReleaseEstimates::default(),
+    )
+    .unwrap()
+    .unwrap();
     let text = String::from_utf8(file.bytes).unwrap();
     let lines: Vec<&str> = text.lines().collect();
     assert!(
@@ -140,9 +146,13 @@ outflow,E08000003,all,06-10,all,900,800,1000,4000,3500,4600,A
     let row = "202610|06-10|E08000003|E08000006|NA|trabajo_estudio|NA|NA|NA|NA|NA|NA|NA|4000|NA|flow|900|800|1000|3500|4600|NA|NA|A";
     assert_eq!(lines[1..], [row]);
     assert!(
-        crate::spain::viajes(&release("presence", "presence 1", PRESENCE).1, None)
-            .unwrap()
-            .is_none()
+        crate::spain::viajes(
+            &release("presence", "presence 1", PRESENCE).1,
+            None,
+            &ReleaseEstimates::default()
+        )
+        .unwrap()
+        .is_none()
     );
 }
 

@@ -13,7 +13,7 @@ pub async fn show(Extension(visit): Visiting) -> Answer {
         let released = session.current(None)?;
         let released =
             released.iter().map(Current::described).collect::<error::Result<Vec<_>>>()?;
-        Ok([released, session.planner.views()].concat())
+        Ok([session.planner.estimate_tables()?, released, session.planner.views()].concat())
     });
     let tables = tables.await?;
     let shown = |of: &Described| {

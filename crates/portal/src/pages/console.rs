@@ -6,7 +6,7 @@ use arrow::util::display::{ArrayFormatter, FormatOptions};
 use axum::Extension;
 use axum::response::{IntoResponse, Response};
 use error::{Code, Error};
-use query::Database;
+use query::{Database, QuerySession};
 use serde_json::{Value, json};
 use server::{Answered, Asker};
 
@@ -38,9 +38,22 @@ pub fn purposes(visit: &Visit) -> Vec<String> {
     agreement.map(|it| it.purposes).unwrap_or_default()
 }
 
-/// The editor; a statement in the address is filled in and never run.
+/// The editor; a statement in the address is filled in and never run. It offers estimates, and not measurements.
 pub async fn show(Extension(visit): Visiting) -> Answer {
-    Ok(Page::new("console.html", editor(&visit).await?))
+    let mut values = editor(&visit).await?;
+    let has_census =
+        visit.portal.service.reading(&asker(&visit)?, |session, _| has_census(session)).await?;
+    values["options"] = json!({ "weighted": has_census, "ranges": true });
+    Ok(Page::new("console.html", values))
+}
+
+/// Whether the newest release of any of the reader's products has population figures, so that questions can have them.
+pub fn has_census(session: &QuerySession<'_>) -> error::Result<bool> {
+    let released = session.current(None)?;
+    Ok(released
+        .iter()
+        .filter_map(|product| product.manifests.last())
+        .any(super::shown::is_weighted))
 }
 
 pub async fn run(Extension(visit): Visiting) -> Answer<Response> {

@@ -14,7 +14,7 @@ use planning::policy::Within;
 use query::event::{EventRequest, districts_around, like_day, loaded_days};
 use serde_json::{Value, json};
 
-use super::{console, shown};
+use super::console;
 use crate::page::{Answer, Page, Refusal};
 use crate::visit::{Visit, Visiting};
 
@@ -47,10 +47,7 @@ async fn page(visit: &Arc<Visit>, pays: bool) -> Answer {
     let known = service.reading(&asker, move |session, _| {
         // This refuses a partner without questions, before it learns which days are loaded.
         let remaining = session.remaining()?;
-        let released = session.current(None)?;
-        let has_census =
-            released.iter().filter_map(|it| it.manifests.last()).any(shown::is_weighted);
-        Ok((remaining, loaded_days(service.run().instance)?, has_census))
+        Ok((remaining, loaded_days(service.run().instance)?, console::has_census(session)?))
     });
     let (remaining, loaded, has_census) = known.await?;
     let form: Value = FIELDS.iter().map(|(name, _)| (*name, field(visit, name))).collect();

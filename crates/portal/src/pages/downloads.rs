@@ -1,15 +1,20 @@
 //! Downloads: the rows that a page shows, one file of a release, all its files, or an export. Each is recorded before it is sent.
 
+use std::collections::BTreeSet;
 use std::sync::{Arc, PoisonError};
 
-use arrow::array::{ArrayRef, RecordBatch, StringArray};
+use arrow::array::{Array, ArrayRef, AsArray, RecordBatch, StringArray};
+use arrow::compute::cast;
 use arrow::csv::Writer;
+use arrow::datatypes::DataType;
 use arrow::error::ArrowError;
 use axum::Extension;
 use axum::extract::Path;
 use axum::response::Response;
 use error::{Code, Error, io_error};
-use formats::{About, File, Licence, Tables};
+use estimator::{ColumnEstimates, Estimator};
+use formats::{About, Export, File, Licence, Tables};
+use publication::dimension::Dimension;
 use publication::{Manifest, Measure, Weighted};
 use query::Table;
 
@@ -41,7 +46,8 @@ pub fn exports(of: &Manifest) -> Vec<&'static str> {
     EXPORTS.iter().map(|it| it.0).chain(formats::has_matrices(of).then_some(FLOWS)).collect()
 }
 
-/// The rows of a table that have the values which the request gives, with all columns of `released.<product>`.
+/// The rows of a table that have the values which the request gives, with all columns of `released.<product>` and then
+/// their estimates.
 pub async fn rows(Extension(visit): Visiting, Path(name): Path<String>) -> Answer<Response> {
     let (reader, service) = (visit.reader()?, visit.portal.service);
     let file = service.reading(&reader, move |session, partner| {
@@ -59,22 +65,38 @@ pub async fn rows(Extension(visit): Visiting, Path(name): Path<String>) -> Answe
             of.rows(&wanted(&fixed), &names)
         };
         let weighted = product.weighted_tables(&release.period)?;
-        let adults = weighted.iter().find(|it| it.name == table.name).map(whole).transpose()?;
-        let file = csv(&release.period, &whole(table)?, adults.as_ref());
+        let of_adults = weighted.iter().find(|it| it.name == table.name);
+        let readable = session.published()?;
+        let estimates = Estimator::new(&readable)?.of_table(
+            release,
+            of_adults.unwrap_or(table),
+            &wanted(&fixed),
+        )?;
+        let file = csv(
+            &release.period,
+            &whole(table)?,
+            of_adults.map(whole).transpose()?.as_ref(),
+            &estimates,
+        );
         let file = file.map_err(|cause| Error::fault_from(Code::F20, cause))?;
         let file = release.level_names().own_header(&file).into_owned();
-        service.run().download_rows(partner, &release.id)?;
+        let sources = estimates.iter().flat_map(|column| &column.releases);
+        for source in sources.chain([&release.id]).collect::<BTreeSet<_>>() {
+            service.run().download_rows(partner, source)?;
+        }
         Ok(Some((format!("{}-{}.csv", release.id, table.name), file)))
     });
     let (name, file) = file.await?.ok_or_else(Refusal::not_found)?;
     Ok(attachment(&name, CSV, service.delivered(&reader, file)?))
 }
 
-/// The rows after a column with their month, and before the figures of their adults, named as in `weighted.csv`.
+/// The rows after a column with their month, and before the figures of their adults, named as in `weighted.csv`,
+/// and their estimates.
 fn csv(
     month: &str,
     rows: &RecordBatch,
     adults: Option<&RecordBatch>,
+    estimates: &[ColumnEstimates],
 ) -> Result<Vec<u8>, ArrowError> {
     let months: ArrayRef = Arc::new(StringArray::from(vec![month; rows.num_rows()]));
     let names = rows.schema_ref().fields().iter().map(|it| it.name().as_str());
@@ -85,9 +107,52 @@ fn csv(
         let (measure, end) = Weighted::counted_in(name).unwrap_or((name, ""));
         Some((name.as_str(), Arc::clone(adults?.column_by_name(&format!("{measure}{end}"))?)))
     }));
+    let estimated = estimated_columns(rows, estimates)?;
+    let columns =
+        columns.chain(estimated.iter().map(|(name, column)| (name.as_str(), Arc::clone(column))));
     let mut file = Vec::new();
     Writer::new(&mut file).write(&query::for_sheets(&RecordBatch::try_from_iter(columns)?)?)?;
     Ok(file)
+}
+
+/// The value and the ends of each estimate of some rows, by the names of their columns.
+fn estimated_columns(
+    rows: &RecordBatch,
+    estimates: &[ColumnEstimates],
+) -> Result<Vec<(String, ArrayRef)>, ArrowError> {
+    let mut labels = Vec::new();
+    for (field, column) in rows.schema_ref().fields().iter().zip(rows.columns()) {
+        if let Some(key) = Dimension::named(field.name()) {
+            labels.push((key, cast(column, &DataType::Utf8)?));
+        }
+    }
+    let label = |row: usize, key: Dimension| {
+        let (_, column) = labels.iter().find(|(other, _)| *other == key)?;
+        Some(column.as_string::<i32>().value(row))
+    };
+    // A hidden row stays hidden, even if another table gives its estimate.
+    let is_published =
+        |row: usize| rows.column_by_name("people").is_some_and(|people| people.is_valid(row));
+    let mut columns = Vec::new();
+    for column in estimates {
+        let decimals = usize::from(column.unit.decimals());
+        let figures = (0..rows.num_rows())
+            .map(|row| column.figure(|key| label(row, key)).filter(|_| is_published(row)));
+        let numbers: Vec<[Option<f64>; 3]> = figures
+            .map(|figure| {
+                figure
+                    .map_or([None; 3], |figure| [Some(figure.value), Some(figure.low), figure.high])
+            })
+            .collect();
+        for (end, name) in column.headers().into_iter().enumerate() {
+            let texts = numbers
+                .iter()
+                .map(|numbers| numbers[end].map(|number| format!("{number:.decimals$}")));
+            let texts: ArrayRef = Arc::new(texts.collect::<StringArray>());
+            columns.push((name, texts));
+        }
+    }
+    Ok(columns)
 }
 
 pub async fn file(
@@ -120,7 +185,7 @@ pub async fn archive(Extension(visit): Visiting, Path(id): Path<String>) -> Answ
     Ok(attachment(&format!("{id}.zip"), ZIP, service.delivered(&reader, packed.await?)?))
 }
 
-/// A release in a format of other programs, under the licence of the reader's agreement.
+/// A release with its estimates in a format of other programs, under the licence of the reader's agreement.
 pub async fn export(
     Extension(visit): Visiting,
     Path((id, name)): Path<(String, String)>,
@@ -133,7 +198,7 @@ pub async fn export(
     service.download(&reader, (&id, &name)).await?;
     let brand = super::resale::brand::of(&visit).filter(|_| name == WORKBOOK);
     let exporting = &visit.portal.exporting;
-    let made = service.reading(&reader, move |_, _| {
+    let made = service.reading(&reader, move |session, partner| {
         // An export holds the whole release in memory, so one is made at a time. The lock comes after the user's turn:
         // a user whose turns are all taken must not hold it.
         let (_alone, run) =
@@ -141,14 +206,19 @@ pub async fn export(
         let summary = planning::product::named(&release.product)?.summary;
         let about = About { publisher: &run.instance.config.name, summary };
         let geography = Arc::clone(&run.policy.geography);
-        let (publication, with) = (run.published(&release.id)?, (licence, geography));
+        let publication = run.published(&release.id)?;
+        let estimates = session.estimates_of(&publication.manifest)?;
+        // If one of these is withdrawn, the reader must learn of it too.
+        for source in estimates.releases().into_iter().filter(|source| *source != release.id) {
+            run.download_rows(partner, source)?;
+        }
+        let export = Export::new(&publication, about, licence, geography).with_estimates(estimates);
         packed(match write {
             Some(_) if brand.is_some() => {
-                let write = |tables: &Tables| formats::branded_xlsx(tables, brand.as_ref());
-                vec![formats::written(&publication, about, with, write)?]
+                vec![export.written(|tables| formats::branded_xlsx(tables, brand.as_ref()))?]
             }
-            Some(write) => formats::written(&publication, about, with, write)?,
-            None => formats::matrices(&publication, about, with)?,
+            Some(write) => export.written(write)?,
+            None => export.matrices()?,
         })
     });
     let (kind, file) = made.await?;

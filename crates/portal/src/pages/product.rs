@@ -1,9 +1,12 @@
 //! The products that a reader may see, and any table of any of their releases: as a map, a chart and rows.
+//!
+//! These show the estimates of a column, and the rows have its measurements beside them.
 
 use axum::Extension;
 use axum::extract::Path;
 use engine::run::Use;
 use error::Result;
+use estimator::{ColumnEstimates, Estimator};
 use publication::dimension::Dimension;
 use publication::product::People;
 use publication::{Manifest, Metrics};
@@ -12,7 +15,7 @@ use reference::Level;
 use serde_json::{Value, json};
 
 use super::shown::{self, Paged, chosen, is_ranked, is_series, paged};
-use crate::cells::{self, Fixed, wanted};
+use crate::cells::{self, Cell, Fixed, wanted};
 use crate::gazetteer::Gazetteer;
 use crate::map::Map;
 use crate::page::{Answer, Page, Refusal};
@@ -79,7 +82,8 @@ pub async fn show(Extension(visit): Visiting, Path(name): Path<String>) -> Answe
         let table = named.or_else(|| tables.iter().min_by_key(|it| order(it)));
         let described = |it: &Table| json!({ "name": it.name, "keys": it.keys, "is_remainder": shown::is_remainder(it) });
         values["tables"] = tables.iter().map(described).collect();
-        values["cut"] = table.map(|it| cut(visit, release, it)).transpose()?.into();
+        let estimator = Estimator::new(&source.readable)?;
+        values["cut"] = table.map(|it| cut(visit, &estimator, release, it)).transpose()?.into();
         Ok(Some(Page::new("product.html", values)))
     });
     page.await?.ok_or_else(Refusal::not_found)
@@ -95,7 +99,12 @@ fn order(table: &Table) -> (bool, usize) {
 type Key = (Dimension, Vec<String>);
 
 /// One measure of a table along one key.
-fn cut(visit: &Visit, release: &Manifest, table: &Table) -> Result<Value> {
+fn cut(
+    visit: &Visit,
+    estimator: &Estimator<'_>,
+    release: &Manifest,
+    table: &Table,
+) -> Result<Value> {
     let gazetteer = &visit.portal.gazetteer;
     let keys = table.keys.iter().map(|it| Ok((*it, table.values(*it)?)));
     let mut keys: Vec<Key> = keys.collect::<Result<_>>()?;
@@ -108,6 +117,15 @@ fn cut(visit: &Visit, release: &Manifest, table: &Table) -> Result<Value> {
     let measures = cells::measures(table)?;
     let measure = chosen(&measures, visit.field("measure"), "");
     let mut cells = cells::cut(table, (by, measure), &wanted(&fixed))?;
+    let level =
+        by.and_then(Dimension::level).filter(|it| ![Level::Sector, Level::Country].contains(it));
+    // Maps of different times have the same classes.
+    let timeless: Vec<_> =
+        fixed.iter().copied().filter(|it| level.is_none() || !is_series(it.0)).collect();
+    let estimates = estimator.of_column(release, table, measure, &wanted(&timeless))?;
+    if let Some(estimates) = &estimates {
+        cells = cells.into_iter().map(|cell| with_estimate(cell, estimates, &fixed)).collect();
+    }
     if by.is_some_and(|by| is_ranked(by, cells.len())) {
         cells::rank(&mut cells);
     }
@@ -115,13 +133,19 @@ fn cut(visit: &Visit, release: &Manifest, table: &Table) -> Result<Value> {
     let Paged { rows, page, pages } =
         if by.is_some_and(is_series) { whole } else { paged(visit, &cells) };
     let mut shown = shown::cut(gazetteer, &release.product, (by, measure), rows);
-    let level =
-        by.and_then(Dimension::level).filter(|it| ![Level::Sector, Level::Country].contains(it));
+    shown["has_estimates"] = estimates.is_some().into();
+    shown["estimated"] = estimates
+        .as_ref()
+        .and_then(|estimates| estimates.measure)
+        .map(|measure| measure.name)
+        .into();
     let mut map = None;
     if let Some(level) = level.filter(|_| !cells.is_empty()) {
-        // Maps of different times have the same classes.
-        let timeless: Vec<_> = fixed.iter().copied().filter(|it| !is_series(it.0)).collect();
-        map = Some(Map::of(level, &cells, cells::amounts(table, measure, &wanted(&timeless))?));
+        let amounts = match &estimates {
+            Some(estimates) => estimates.values(),
+            None => cells::amounts(table, measure, &wanted(&timeless))?,
+        };
+        map = Some(Map::of(level, &cells, amounts));
     }
     let (by, path) = (by.map_or("", Dimension::name), format!("/products/{}", release.product));
     let own = [
@@ -143,6 +167,15 @@ fn cut(visit: &Visit, release: &Manifest, table: &Table) -> Result<Value> {
         "csv": address(&format!("{path}/rows.csv"), query()),
     });
     Ok(shown)
+}
+
+/// A measured cell of a cut behind its estimate. The one key that is not `fixed` has the cell's code.
+fn with_estimate(cell: Cell, estimates: &ColumnEstimates, fixed: &Fixed<'_>) -> Cell {
+    let label = |key| {
+        fixed.iter().find(|(other, _)| *other == key).map_or(cell.code.as_str(), |(_, label)| label)
+    };
+    let figure = estimates.figure(|key| Some(label(key)));
+    cell.estimated(figure)
 }
 
 /// The value of each key: that of the request, or else a weekday's evening, or else that of the largest cell.

@@ -1,12 +1,16 @@
 //! The estimator's figures for the cells of a weighted answer, so that a question and a page give a thing one number.
 //!
-//! A condition that leaves one label counts as a key with that label: visitors are corrected alike whether they were
-//! grouped by segment or chosen by it. A cell that mixes labels which the method misses differently has no kind, and is
-//! only weighted. So is every cell that was measured before there were corrections.
+//! People who were seen in places take [the ratio of footfall](estimator::questions), where a release gives it. Any
+//! other cell is the model's. For that, a condition that leaves one label counts as a key with that label: visitors are
+//! corrected alike whether they were grouped by segment or chosen by it.
+//!
+//! A cell that mixes labels which the method misses differently has no kind, and is only weighted. So is every cell that
+//! was measured before there were corrections.
 
 use engine::publish::corrections::version_of;
 use estimator::model::Origin;
-use estimator::{Model, Quantity, SheetTable};
+use estimator::questions::QuestionEstimator;
+use estimator::{Estimator, Model, Quantity, SheetTable};
 use publication::dimension::Dimension;
 use publication::dimension::bands::{PASSER, STAYERS};
 use publication::{
@@ -17,24 +21,30 @@ use publication::{
 use super::OPEN;
 use crate::error::Result;
 
+/// Answers that name earlier corrections keep the figures that they were given with.
+const FIRST_VERSION_WITH_RATIOS: u32 = 3;
+
 /// The cells of one answer or release, as the estimator takes them.
 pub struct Corrections<'answer> {
     model: &'static Model,
     manifest: &'answer Manifest,
     /// The customers' rows in their order, with the labels that conditions fix.
     sheet: Sheet,
+    /// How many of its keys the answer is grouped by; the others are those of conditions.
+    grouped_keys: usize,
     weighted: Weighted,
+    /// Whether the model knows what its cells count.
+    has_kinds: bool,
+    ratios: Option<QuestionEstimator<'answer>>,
 }
 
 impl<'answer> Corrections<'answer> {
     /// Those of an answer, if it has any; `weigh` gives the adults of a sheet.
-    ///
-    /// # Errors
-    /// As [`Model::built_in`].
     pub fn of(
         answer: &'answer Publication,
+        estimator: &'answer Estimator<'answer>,
         weigh: impl FnOnce(&Sheet) -> Weighted,
-    ) -> Result<Option<Self>> {
+    ) -> Option<Self> {
         let (manifest, question) = (&answer.manifest, answer.manifest.question.as_ref());
         // `presence` counts sightings and says so. A cohort, or a condition on several keys at once, has no kind.
         let has_kinds = question.is_none_or(|asked| {
@@ -42,25 +52,34 @@ impl<'answer> Corrections<'answer> {
                 && asked.selection.cohorts.is_empty()
                 && asked.selection.joint.is_none()
         });
-        if !has_kinds || version_of(manifest).is_none() {
-            return Ok(None);
-        }
+        let has_ratios = version_of(manifest)? >= FIRST_VERSION_WITH_RATIOS;
         // Labels decide the released range, which limits an estimate, so they are set before the weighing.
         let sheet = with_fixed_labels(&answer.sheet, question.map_or(&[], |asked| &asked.filters));
-        Ok(Some(Self { model: Model::built_in()?, manifest, weighted: weigh(&sheet), sheet }))
+        Some(Self {
+            model: estimator.model,
+            manifest,
+            weighted: weigh(&sheet),
+            sheet,
+            grouped_keys: answer.sheet.keys.len(),
+            has_kinds,
+            ratios: has_ratios.then(|| QuestionEstimator::new(estimator, manifest)),
+        })
     }
 
     /// The people, or a sum, of the rows at some positions together, with a range or with the interval of the noise.
     /// None if a row has no such figure, or no kind describes it.
+    ///
+    /// # Errors
+    /// A fault when a release cannot be read.
     pub fn figure(
         &self,
         positions: &[usize],
         measure: Option<Measure>,
         in_ranges: bool,
-    ) -> Option<Estimate> {
+    ) -> Result<Option<Estimate>> {
         let (mut parts, mut is_lower_bound) = (Vec::new(), false);
         for &position in positions {
-            let row = Some(&self.sheet.rows[position]).filter(|row| !self.mixes_kinds(row))?;
+            let row = &self.sheet.rows[position];
             let mut key_positions: Vec<usize> =
                 (0..self.sheet.keys.len()).filter(|key| row.labels[*key] != *ALL).collect();
             key_positions.sort_by_key(|key| self.sheet.keys[*key]);
@@ -73,21 +92,33 @@ impl<'answer> Corrections<'answer> {
                 &key_positions,
                 measure,
             );
-            let origin = Origin::new(
-                self.manifest,
-                &row.level,
-                &keys,
-                measure.map_or("people", Measure::name),
-            );
-            is_lower_bound |= cell.measured?.range_high.is_none();
-            parts.push(self.model.estimate(&origin, &cell)?);
+            let Some(measured) = cell.measured else { return Ok(None) };
+            is_lower_bound |= measured.range_high.is_none();
+            let mut part = match self.ratios.as_ref().filter(|_| measure.is_none()) {
+                Some(ratios) => ratios.people(&self.groups_of(row), measured.interval)?,
+                None => None,
+            };
+            if part.is_none() && self.has_kinds && !self.mixes_kinds(row) {
+                let column = measure.map_or("people", Measure::name);
+                part = self
+                    .model
+                    .estimate(&Origin::new(self.manifest, &row.level, &keys, column), &cell);
+            }
+            let Some(part) = part else { return Ok(None) };
+            parts.push(part);
         }
         let whole = Quantity::sum(&parts);
         let [low, high] = if in_ranges { whole.range() } else { whole.noise_range() };
         let least = if measure.is_none() { self.manifest.floor.into() } else { 0 };
         let [value, lo, hi] = rounded(whole.value(), low, high).map(|number| number.max(least));
         let hi = if in_ranges && is_lower_bound { OPEN } else { hi };
-        Some(Estimate { value, lo, hi, near_threshold: false })
+        Ok(Some(Estimate { value, lo, hi, near_threshold: false }))
+    }
+
+    /// The labels of the keys by which a row is grouped.
+    fn groups_of<'row>(&self, row: &'row Row) -> Vec<(Dimension, &'row str)> {
+        let keys = self.sheet.keys[..self.grouped_keys].iter().copied();
+        keys.zip(row.labels.iter().map(Word::as_str)).filter(|(_, label)| *label != ALL).collect()
     }
 
     /// Whether a row has the people of several labels of a key that decides its kind, and not those of all.

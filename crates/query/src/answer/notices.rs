@@ -15,6 +15,14 @@ pub const PUBLISHED_ALREADY: &str = "the same groups are published already, free
 /// [`NO_INTERVALS`] beside other cautions.
 const CALCULATED: &str = "calculated numbers contain noise, but have no intervals";
 
+/// What is said of stays and trips unless the bounds are ranges.
+pub const ONLY_NOISE: &str = ", and intervals cover only noise";
+
+const LOWER_BOUND: &str = "some numbers are lower bounds: the method misses much of what they count, as it does of \
+                           trips under 2 km and trips between errands";
+const PEOPLE_SEEN: &str = "some counts have no estimate, and are of the people who were seen, without those whom no \
+                           event shows there";
+
 const CAUTIONS_MAX: usize = 3;
 const SEPARATOR: &str = "; ";
 
@@ -22,6 +30,8 @@ const SEPARATOR: &str = "; ";
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Caution {
     TooLow,
+    LowerBound,
+    PeopleSeen,
     Clock,
     HiddenNumbers,
     HiddenParts,
@@ -39,6 +49,7 @@ pub enum Caution {
 #[derive(Debug, Default)]
 pub struct Notices {
     pub(crate) is_weighted: bool,
+    pub(crate) has_ranges: bool,
     /// Each month, with its days if it is not whole.
     pub(crate) months: BTreeSet<String>,
     /// The highest threshold of a table that has hidden groups.
@@ -51,6 +62,16 @@ pub struct Notices {
 }
 
 impl Notices {
+    /// Says which numbers of a statement's aggregates are no estimates of a whole.
+    pub(crate) fn add_limits_of(&mut self, aggregates: &[super::Rows]) {
+        if aggregates.iter().any(|rows| rows.has_lower_bounds) {
+            self.cautions.push((Caution::LowerBound, LOWER_BOUND.to_owned()));
+        }
+        if aggregates.iter().any(|rows| rows.has_people_seen) {
+            self.cautions.push((Caution::PeopleSeen, PEOPLE_SEEN.to_owned()));
+        }
+    }
+
     /// The notices; `head` words the cost and the groups of all questions together.
     #[must_use]
     pub fn lines(mut self, paid: &[Paid], head: impl FnOnce(&Paid) -> String) -> Vec<String> {
@@ -78,7 +99,11 @@ impl Notices {
             .into_iter()
             .filter(|it| !is_said(it))
             .map(|it| it.replace(NO_INTERVALS, CALCULATED));
-        let cautions = self.cautions.into_iter().take(CAUTIONS_MAX).map(|(_, text)| text);
+        let cautions = self
+            .cautions
+            .into_iter()
+            .take(CAUTIONS_MAX)
+            .map(|(_, text)| if self.has_ranges { text.replace(ONLY_NOISE, "") } else { text });
         let second: Vec<String> = cautions.chain(more).chain(of_statement).collect();
         [first, second]
             .into_iter()

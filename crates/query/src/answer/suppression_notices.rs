@@ -12,7 +12,7 @@ use publication::dimension::Dimension;
 use publication::model::Role;
 use publication::{Manifest, Measure, PlaceErrors, Row, Sheet, SumRecord, View};
 
-use super::notices::Caution;
+use super::notices::{Caution, ONLY_NOISE};
 use crate::analyse::question::Question;
 use crate::answer::groups;
 use crate::price::{Reading, Readings};
@@ -194,8 +194,7 @@ fn cautions(
                       (quorate.within) counts too";
     let near = "are just above the threshold, and probably too high";
     let misplaced = "may be off by a tenth or more, since a phone is counted at its mast";
-    let inferred =
-        "stays and trips are inferred from network events, and intervals cover only noise";
+    let inferred = "stays and trips are inferred from network events";
     let filtered = manifest
         .question
         .iter()
@@ -227,7 +226,7 @@ fn cautions(
         manifest
             .inference
             .as_ref()
-            .map(|_| (Caution::Inferred, format!("{inferred}{least_commute}"))),
+            .map(|_| (Caution::Inferred, format!("{inferred}{ONLY_NOISE}{least_commute}"))),
     ];
     all.into_iter().flatten().collect()
 }

@@ -2,7 +2,8 @@
 
 use engine::run::{Places, Use};
 use error::Code;
-use estimator::{Estimator, Request};
+use estimator::{Estimator, ReleaseEstimates, Request};
+use publication::Manifest;
 use publication::dimension::Dimension;
 
 use super::QuerySession;
@@ -28,6 +29,15 @@ impl QuerySession<'_> {
         let (readable, notices) =
             (released.readable(&products)?, released.notices_behind([request.measure]));
         Estimated::of(&Estimator::new(&readable)?, &request, notices)
+    }
+
+    /// The estimates that stand beside the columns of a release, from all that the partner may read.
+    ///
+    /// # Errors
+    /// As [`Self::published`].
+    #[doc(hidden)]
+    pub fn estimates_of(&self, release: &Manifest) -> Result<ReleaseEstimates> {
+        Estimator::new(&self.published()?)?.of_release(release)
     }
 }
 

@@ -562,6 +562,15 @@ impl<'run> Planner<'run> {
         &self.released
     }
 
+    /// The tables of estimates that the reader may read.
+    ///
+    /// # Errors
+    /// A fault when a release differs from what was published.
+    #[doc(hidden)]
+    pub fn estimate_tables(&self) -> Result<Vec<Described>> {
+        Ok(self.released.estimate_tables()?.into_iter().map(|table| table.about).collect())
+    }
+
     /// The tables that a statement may name.
     #[must_use]
     pub fn tables(&self) -> Vec<String> {

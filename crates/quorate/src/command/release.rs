@@ -26,6 +26,7 @@ use publication::baselines::BaselineDays;
 use publication::grid::Grid;
 use publication::pools::ReleasePools;
 use publication::{Manifest, Period, about};
+use query::{Database, QuerySession, SnapshotCache};
 use serde_json::json;
 use vault::instance::Instance;
 use vault::{Vault, spans};
@@ -255,15 +256,28 @@ impl ExportArguments {
         };
         let withheld = with_run(instance, policy, |run| run.withheld_files(&partner, id))?;
         let budget = month_budget(&history, policy, &publication.manifest.period);
-        let files =
-            formats::files_without(&withheld, &publication, about, licence, geography, budget)?;
+        let estimates = with_run(instance, policy, |run| {
+            let cache = SnapshotCache::default();
+            let session =
+                QuerySession::open(&run, &cache, (Database::Released, None), partner.clone())?;
+            session.estimates_of(&publication.manifest)
+        })?;
+        let mut sources = estimates.releases();
+        sources.remove(id);
+        let sources: Vec<String> = sources.into_iter().map(str::to_owned).collect();
+        let export = formats::Export::new(&publication, about, licence, geography);
+        let files = export.with_estimates(estimates).files(&withheld, budget)?;
         if !withheld.is_empty() {
             Output::note(
                 "files with figures from a withdrawn release, or from a month outside the agreement, are left out",
             );
         }
         if self.partner.is_some() {
-            with_run(instance, policy, |run| run.download_file(&partner, id, "export"))?;
+            with_run(instance, policy, |run| {
+                run.download_file(&partner, id, "export")?;
+                // If one of these is withdrawn, the partner must learn of it too.
+                sources.iter().try_for_each(|source| run.download_rows(&partner, source))
+            })?;
         }
         // Written under a temporary name, then renamed, so that nobody sees a partial export.
         let draft = self.to.with_extension("draft");

@@ -87,7 +87,7 @@ fn night(
     let mut entropy = Paid { disk: &world.disk, draws, source: None };
     let mut executor = world.executor(world.open_to_release()?, FOLDERS[1], &mut entropy);
     executor.lists_hidden = false;
-    executor.zone_masts = [("Harbour".to_owned(), 3.0), ("Market".to_owned(), 8.0)].into();
+    executor.masts.zones = [("Harbour".to_owned(), 3.0), ("Market".to_owned(), 8.0)].into();
     crate::publish::recover(&world.disk, Path::new(FOLDERS[1]), executor.ledger.history())?;
     if executor.ledger.history().charged().is_empty() {
         let plan = plan_of(&["Harbour", "Market"], world.codes);

@@ -148,7 +148,6 @@ pub fn panel<'page>(
         if is_of_names { "largest" } else { "listed" },
     );
     sort(&mut panel, order);
-    mark_partial_sums(&mut panel);
     add_findings(&mut panel);
 
     let pools = match &fitted.wish.subjects[..] {
@@ -201,15 +200,6 @@ pub fn panel<'page>(
         "is_at_middles": panel.axes.contains(&"daypart") && view.releases.iter().any(|release| crate::pages::shown::is_instant(&release.product)),
     });
     Ok(panel)
-}
-
-/// A reader's own sum may lack most of its parts, so it leads with its lower end.
-fn mark_partial_sums(panel: &mut Panel) {
-    for series in &mut panel.series {
-        for (cell, estimate) in series.cells.iter_mut().zip(&series.estimates) {
-            cell.is_partial = estimate.lacks_parts;
-        }
-    }
 }
 
 /// By the first series that has a number in the row; rows without any come last.
@@ -326,6 +316,5 @@ pub fn totals(shelf: &Shelf<'_>, fitted: &Fitted<'_>) -> Result<Vec<Panel>> {
         ));
     }
     panels.retain(|panel| !panel.rows.is_empty());
-    panels.iter_mut().for_each(mark_partial_sums);
     Ok(panels)
 }
