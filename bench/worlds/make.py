@@ -22,7 +22,7 @@ import numpy as np
 import pandas as pd
 import truth
 
-# Only worlds whose names begin with `fit-` may decide a constant.
+# Worlds named `fit-` were looked at when the priors of the model of stays were chosen; `fresh-` ones score the measures.
 WORLDS = {
     "fit-diaries-12": "diaries --events 12 --people 40000 --days 14 --seed 21",
     "fit-diaries-48": "diaries --events 48 --people 30000 --days 7 --seed 22 --coupled",

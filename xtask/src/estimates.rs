@@ -1,4 +1,4 @@
-//! `cargo xtask estimates`: scores the estimator on worlds whose truth is known, or fits its constants to them.
+//! `cargo xtask estimates`: scores the estimator on worlds whose truth is known, or fits its error model to them.
 
 use std::path::Path;
 
@@ -15,6 +15,5 @@ pub(crate) struct Arguments {
 
 pub(crate) fn run(arguments: &Arguments, root: &Path) -> Outcome {
     let mut accuracy = plain(check::program(root, "quorate-accuracy")?);
-    accuracy.arg("--constants").arg(root.join("crates/estimator/src/constants.toml"));
     succeeds(accuracy.args(&arguments.words))
 }

@@ -5,7 +5,7 @@
 use std::collections::BTreeMap;
 
 use estimator::measure::{self, Quotient, Unit};
-use estimator::{Basis, Estimator, Measure, Model, Request};
+use estimator::{Basis, Estimator, Measure, Request};
 use publication::ANY;
 use publication::dimension::Dimension;
 use serde::{Deserialize, Serialize};
@@ -51,14 +51,14 @@ struct Evidence {
     shares_published: Vec<f64>,
 }
 
-pub(crate) fn scores(worlds: &[&World], model: &Model) -> Result<MeasureScores> {
+pub(crate) fn scores(worlds: &[&World]) -> Result<MeasureScores> {
     let mut scores = MeasureScores::new();
     for measure in measure::ALL {
         let mut evidence = Evidence::default();
         for world in worlds {
             match measure.quotient() {
-                Some(quotient) => evidence.add_quotients(world, model, measure, quotient)?,
-                None => evidence.add_cells(world, model, measure)?,
+                Some(quotient) => evidence.add_quotients(world, measure, quotient)?,
+                None => evidence.add_cells(world, measure)?,
             }
         }
         scores.extend(evidence.score().map(|score| (measure.name.to_owned(), score)));
@@ -67,7 +67,7 @@ pub(crate) fn scores(worlds: &[&World], model: &Model) -> Result<MeasureScores> 
 }
 
 impl Evidence {
-    fn add_cells(&mut self, world: &World, model: &Model, measure: &Measure) -> Result<()> {
+    fn add_cells(&mut self, world: &World, measure: &Measure) -> Result<()> {
         let cells = world.cells()?;
         for (figure, keys) in world.figures_as_shown() {
             if !measure.is_best_read_from(&figure.product, &figure.column, keys) {
@@ -87,6 +87,7 @@ impl Evidence {
                 judged.truth >= FLOOR
                     && judged.cell.measured.is_some_and(|measured| measured.range_high.is_some())
             });
+            let model = estimator::Model::built_in()?;
             self.estimates.extend(bounded.filter_map(|judged| {
                 let quantity = model.estimate(&judged.origin, &judged.cell)?;
                 let [low, high] = quantity.range();
@@ -100,11 +101,10 @@ impl Evidence {
     fn add_quotients(
         &mut self,
         world: &World,
-        model: &Model,
         measure: &'static Measure,
         quotient: &Quotient,
     ) -> Result<()> {
-        let estimator = Estimator::with_model(&world.published, model);
+        let estimator = Estimator::new(&world.published)?;
         let site = measure.subjects.contains(&Dimension::Site).then_some(Dimension::Site);
         let mut request = site.into_iter().fold(Request::new(measure), Request::by);
         request.basis = if world.knows(Basis::Adults) { Basis::Adults } else { Basis::Customers };

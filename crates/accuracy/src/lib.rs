@@ -1,7 +1,7 @@
-//! Holds the estimator against worlds whose truth is known, and fits its constants to them. Manual: docs/estimates.md.
+//! Holds the estimator against worlds whose truth is known, and fits its error model to them. Manual: docs/estimates.md.
 //!
 //! `world` reads releases and their true cells. `score` judges ranges, `statements` judges findings, and `fit` chooses the
-//! constants. `by_measure` scores each measure, and the manual's `page` is generated from a `record`.
+//! numbers of the errors. `by_measure` scores each measure, and the manual's `page` is generated from a `record`.
 //! It is not shipped.
 
 #![doc(hidden)]

@@ -11,18 +11,15 @@ use accuracy::score::{Score, ScoredCell, Scores, scored_cells, write_cells};
 use accuracy::statements::{self, Tallies};
 use accuracy::{Result, World, fit, page};
 use clap::{Parser, ValueEnum};
-use estimator::{Basis, Model};
+use estimator::Basis;
 
-/// Scores the estimator on worlds of bench/worlds/make.py, or fits its constants to them.
+/// Scores the estimator on worlds of bench/worlds/make.py, or fits its error model to them.
 #[derive(Parser)]
 struct Arguments {
     task: Task,
     /// The folders of the worlds.
     #[arg(required_if_eq_any = [("task", "score"), ("task", "cells"), ("task", "statements"), ("task", "fit")])]
     worlds: Vec<PathBuf>,
-    /// The file of constants, which `fit` rewrites.
-    #[arg(long, default_value = "crates/estimator/src/constants.toml")]
-    constants: PathBuf,
     /// Score each table and column too.
     #[arg(long)]
     figures: bool,
@@ -36,7 +33,7 @@ enum Task {
     Cells,
     /// Findings, changes, ranks and comparisons.
     Statements,
-    /// Choose the constants.
+    /// Fit the error model, test it on each family of worlds that was left out, and write `bench/error-model.json`.
     Fit,
     /// Record the scores of measures, ranges and findings, and write docs/accuracy.md; without worlds, from the last record.
     Page,
@@ -53,59 +50,60 @@ fn main() -> ExitCode {
 }
 
 fn run(arguments: &Arguments) -> Result<()> {
-    let text = std::fs::read_to_string(&arguments.constants)
-        .map_err(|cause| format!("{}: {cause}", arguments.constants.display()))?;
     let worlds: Vec<World> =
         arguments.worlds.iter().map(|folder| World::read(folder)).collect::<Result<_>>()?;
     match arguments.task {
-        Task::Score => score(&worlds, &Model::parse(&text)?, arguments.figures),
-        Task::Cells => {
-            write_cells(&cells_of(&worlds, &Model::parse(&text)?)?, std::io::stdout().lock())
-        }
-        Task::Statements => score_statements(&worlds, &Model::parse(&text)?),
-        Task::Fit => fit_to(&worlds, &text, &arguments.constants),
-        Task::Page => write_page(&worlds, &Model::parse(&text)?),
+        Task::Score => score(&worlds, arguments.figures),
+        Task::Cells => write_cells(&cells_of(&worlds)?, std::io::stdout().lock()),
+        Task::Statements => score_statements(&worlds),
+        Task::Fit => fit_to(&worlds),
+        Task::Page => write_page(&worlds),
     }
 }
 
-fn write_page(worlds: &[World], model: &Model) -> Result<()> {
-    if let Some(world) = worlds.iter().find(|world| world.name.starts_with("fit-")) {
-        return Err(format!("constants were fitted to {}; name other worlds", world.name).into());
-    }
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+fn write_page(worlds: &[World]) -> Result<()> {
+    let root = repository();
     let record = root.join("bench/accuracy.json");
     if !worlds.is_empty() {
-        let scores = Record::of(worlds, model)?;
+        let scores = Record::of(worlds)?;
         std::fs::write(&record, serde_json::to_string_pretty(&scores)? + "\n")?;
     }
     let record = serde_json::from_slice(&std::fs::read(record)?)?;
     let traces = std::fs::read_to_string(root.join("bench/traces.json"))?;
-    Ok(std::fs::write(root.join("docs/accuracy.md"), page::render(&record, &traces)?)?)
+    let fit = serde_json::from_slice(&std::fs::read(root.join("bench/error-model.json"))?)?;
+    Ok(std::fs::write(root.join("docs/accuracy.md"), page::render(&record, &fit, &traces)?)?)
 }
 
-fn fit_to(worlds: &[World], text: &str, constants: &Path) -> Result<()> {
-    if let Some(world) = worlds.iter().find(|world| !world.name.starts_with("fit-")) {
-        return Err(format!(
-            "{} is kept for checking; only worlds named fit-… decide constants",
-            world.name
-        )
-        .into());
+fn fit_to(worlds: &[World]) -> Result<()> {
+    let fit = fit::fit(worlds)?;
+    std::fs::write(
+        repository().join("bench/error-model.json"),
+        serde_json::to_string_pretty(&fit)? + "\n",
+    )?;
+    for (family, left_out) in &fit.left_out {
+        println!(
+            "{family:<36}{:>7} cells, hold {:.3}, width {:.2}, score {:.2}",
+            left_out.cells, left_out.hold, left_out.width, left_out.score
+        );
     }
-    std::fs::write(constants, fit::fit(worlds, text)?)?;
-    println!("{} is fitted to {} worlds", constants.display(), worlds.len());
+    println!("`ErrorModel::BUILT_IN` should be {:?}", fit.model.0);
     Ok(())
 }
 
-fn cells_of(worlds: &[World], model: &Model) -> Result<Vec<ScoredCell>> {
+fn repository() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
+}
+
+fn cells_of(worlds: &[World]) -> Result<Vec<ScoredCell>> {
     let mut cells = Vec::new();
     for world in worlds {
-        cells.extend(scored_cells(world, model)?);
+        cells.extend(scored_cells(world)?);
     }
     Ok(cells)
 }
 
-fn score(worlds: &[World], model: &Model, by_figure: bool) -> Result<()> {
-    let cells = cells_of(worlds, model)?;
+fn score(worlds: &[World], by_figure: bool) -> Result<()> {
+    let cells = cells_of(worlds)?;
     let headline = || cells.iter().filter(|cell| cell.is_of_headline());
     println!("{:<52}{:>7}   released: score, hold, width, found/true   estimated", "", "cells");
     board(headline(), |_| "customers, products of place".to_owned());
@@ -148,10 +146,10 @@ fn board<'all>(
     }
 }
 
-fn score_statements(worlds: &[World], model: &Model) -> Result<()> {
+fn score_statements(worlds: &[World]) -> Result<()> {
     let mut tallies = Tallies::new();
     for world in worlds {
-        statements::score(world, model, &mut tallies)?;
+        statements::score(world, &mut tallies)?;
     }
     println!("{:<64}{:>8}{:>8}", "", "stated", "right");
     for (kind, tally) in tallies {

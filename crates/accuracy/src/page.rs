@@ -1,4 +1,4 @@
-//! Writes docs/accuracy.md: a row for each measure, from the recorded scores of worlds that no constant was fitted to.
+//! Writes docs/accuracy.md: a row for each measure, from the recorded scores of worlds.
 
 use std::fmt::Write;
 
@@ -6,6 +6,7 @@ use estimator::measure;
 use serde::Deserialize;
 
 use crate::by_measure::MeasureScore;
+use crate::fit::{Fit, LeftOut};
 use crate::record::Record;
 use crate::score::Score;
 use crate::statements::{TRUE_RISE, Tally};
@@ -25,7 +26,7 @@ struct OnRealPhones {
 ///
 /// # Errors
 /// Another text than that file's.
-pub fn render(record: &Record, traces: &str) -> crate::Result<String> {
+pub fn render(record: &Record, fit: &Fit, traces: &str) -> crate::Result<String> {
     let [mut of_diaries, mut of_phones, mut of_simulator] = [const { String::new() }; 3];
     let mut unscored = Vec::new();
     for name in measure::ALL.iter().map(|measure| measure.name) {
@@ -52,6 +53,15 @@ pub fn render(record: &Record, traces: &str) -> crate::Result<String> {
     }
     let ranges = row_of_ranges("as released", &record.ranges.released)
         + &row_of_ranges("estimated", &record.ranges.estimated);
+    let mut families = String::new();
+    for (family, LeftOut { cells, hold, width, score }) in &fit.left_out {
+        writeln!(
+            families,
+            "| {family} | {} | {} | {score:.2} | {cells} |",
+            percent(*hold),
+            percent(*width)
+        )?;
+    }
     if unscored.is_empty() {
         unscored.push("none".to_owned());
     }
@@ -61,6 +71,7 @@ pub fn render(record: &Record, traces: &str) -> crate::Result<String> {
         .replace("{simulator}\n", &of_simulator)
         .replace("{unscored}", &unscored.join(", "))
         .replace("{real phones}\n", &on_real_phones)
+        .replace("{families}\n", &families)
         .replace("{ranges}\n", &ranges)
         .replace("{findings}\n", &findings)
         .replace("{rises}\n", &rises)
@@ -91,7 +102,11 @@ mod tests {
     #[test]
     fn the_page_is_what_the_records_say() {
         let record = serde_json::from_str(include_str!("../../../bench/accuracy.json")).unwrap();
-        let page = super::render(&record, include_str!("../../../bench/traces.json")).unwrap();
+        let fit: super::Fit =
+            serde_json::from_str(include_str!("../../../bench/error-model.json")).unwrap();
+        assert_eq!(fit.model, publication::uncertainty::ErrorModel::BUILT_IN);
+        let page =
+            super::render(&record, &fit, include_str!("../../../bench/traces.json")).unwrap();
         let is_current = page == include_str!("../../../docs/accuracy.md");
         assert!(is_current, "docs/accuracy.md is out of date; run  cargo xtask estimates page");
     }

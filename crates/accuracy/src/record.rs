@@ -1,9 +1,8 @@
-//! All scores that the manual states, from worlds that no constant was fitted to.
+//! The scores of measures and findings that the manual states.
 //!
 //! The start of a world's name says what it is for. `fresh-` worlds score measures and ranges, and `phones-` worlds the
 //! measures on real phones. Findings are scored on all but the latter, since some need two months or a map of postcodes.
 
-use estimator::Model;
 use serde::{Deserialize, Serialize};
 
 use crate::by_measure::{self, MeasureScores};
@@ -34,7 +33,7 @@ impl Record {
     ///
     /// # Errors
     /// A release that cannot be read, or no `fresh-` world with a figure of place.
-    pub fn of(worlds: &[World], model: &Model) -> Result<Self> {
+    pub fn of(worlds: &[World]) -> Result<Self> {
         let (phones, others): (Vec<&World>, Vec<&World>) =
             worlds.iter().partition(|world| world.name.starts_with("phones-"));
         let fresh = others.iter().copied().filter(|world| world.name.starts_with("fresh-"));
@@ -42,19 +41,19 @@ impl Record {
             fresh.clone().partition(|world| world.is_simulated());
         let mut cells = Vec::new();
         for world in fresh {
-            cells.extend(scored_cells(world, model)?);
+            cells.extend(scored_cells(world)?);
         }
         let ranges = Scores::of(cells.iter().filter(|cell| cell.is_of_headline()))
             .ok_or("no world named fresh-… has a figure of place")?;
         let mut tallies = Tallies::new();
         for world in others {
-            statements::score(world, model, &mut tallies)?;
+            statements::score(world, &mut tallies)?;
         }
         Ok(Self {
             worlds: worlds.iter().map(|world| world.name.clone()).collect(),
-            diaries: by_measure::scores(&diaries, model)?,
-            phones: by_measure::scores(&phones, model)?,
-            simulator: by_measure::scores(&simulator, model)?,
+            diaries: by_measure::scores(&diaries)?,
+            phones: by_measure::scores(&phones)?,
+            simulator: by_measure::scores(&simulator)?,
             ranges,
             statements: tallies,
         })

@@ -8,7 +8,6 @@
 
 use std::collections::BTreeMap;
 
-use estimator::model::Traits;
 use estimator::{Basis, Model};
 use serde::{Deserialize, Serialize};
 
@@ -117,8 +116,8 @@ pub(crate) fn weights(cells: &[Judged<'_>]) -> Vec<f64> {
 ///
 /// # Errors
 /// A release that cannot be read.
-pub fn scored_cells(world: &World, model: &Model) -> Result<Vec<ScoredCell>> {
-    let mut cells = world.cells()?;
+pub fn scored_cells(world: &World) -> Result<Vec<ScoredCell>> {
+    let (model, mut cells) = (Model::built_in()?, world.cells()?);
     cells.retain(is_scored);
     let score = |(judged, weight): (&Judged<'_>, f64)| {
         let Judged { figure, origin, cell, truth } = judged;
@@ -128,8 +127,9 @@ pub fn scored_cells(world: &World, model: &Model) -> Result<Vec<ScoredCell>> {
             world: world.name.clone(),
             product: figure.product.clone(),
             figure: format!("{}.{}", figure.table, figure.column),
-            kind: Traits::of(origin, cell)
-                .map_or("as released".to_owned(), |traits| traits.kind.name()),
+            kind: origin.traits(cell).map_or("as released".to_owned(), |traits| {
+                format!("{:?}", traits.family).to_lowercase()
+            }),
             basis: figure.basis,
             labels: cell.labels.join("|"),
             truth: *truth,
@@ -166,12 +166,12 @@ pub fn write_cells(cells: &[ScoredCell], to: impl std::io::Write) -> Result<()> 
 /// The name under which [`by_product`] has all products together.
 pub const ALL_PRODUCTS: &str = "all figures";
 
-/// The scores of each product's figures of customers with the built-in constants, and those of all together.
+/// The scores of each product's figures of customers, and those of all together.
 ///
 /// # Errors
 /// A release that cannot be read.
 pub fn by_product(world: &World) -> Result<BTreeMap<String, Scores>> {
-    let cells = scored_cells(world, Model::built_in()?)?;
+    let cells = scored_cells(world)?;
     let mut products = BTreeMap::<&str, Vec<&ScoredCell>>::new();
     for cell in cells.iter().filter(|cell| cell.basis == Basis::Customers) {
         for name in [&cell.product, ALL_PRODUCTS] {

@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 use estimator::measure::{AUDIENCE, DAILY_VISITORS, PEOPLE, PRESENT, VISITORS, VISITS};
 use estimator::{
     Against, Answer, Basis, Change, Comparison, Estimate, Estimator, Figure, Filter, Form, Measure,
-    Model, Request, When, finding, measured_days,
+    Request, When, finding, measured_days,
 };
 use jiff::ToSpan;
 use jiff::civil::Date;
@@ -55,10 +55,9 @@ struct Judge<'world> {
 ///
 /// # Errors
 /// A release that cannot be read.
-pub fn score(world: &World, model: &Model, tallies: &mut Tallies) -> Result<()> {
+pub fn score(world: &World, tallies: &mut Tallies) -> Result<()> {
     let basis = if world.knows(Basis::Adults) { Basis::Adults } else { Basis::Customers };
-    let mut judge =
-        Judge { world, estimator: Estimator::with_model(&world.published, model), basis, tallies };
+    let mut judge = Judge { world, estimator: Estimator::new(&world.published)?, basis, tallies };
     for level in [Dimension::PresentIn, Dimension::PresentLad] {
         judge.changes_over_time(level)?;
         judge.changes_between_months(level)?;
@@ -220,8 +219,7 @@ impl Judge<'_> {
                 }
             }
             let risen = Risen { world: &self.world.published, after: before[6] };
-            let of_risen =
-                Estimator::with_model(&risen, self.estimator.model).estimate(&request)?;
+            let of_risen = Estimator::new(&risen)?.estimate(&request)?;
             for estimate in of_risen.iter().flat_map(|answer| &answer.estimates) {
                 let is_steady = (true_sum(self, &estimate.labels[0], week)
                     / true_sum(self, &estimate.labels[0], before)

@@ -8,7 +8,9 @@ use std::sync::Arc;
 use estimator::model::Origin;
 use estimator::{Basis, Cell, InMemory, Published, Table};
 use publication::dimension::Dimension;
+use publication::facts::Fact;
 use publication::product::Properties;
+use publication::uncertainty::ErrorModel;
 use publication::{Manifest, Publication, Weighted};
 use reference::{Geography, Level, Levels, System, Zone};
 use serde::Deserialize;
@@ -128,7 +130,11 @@ impl World {
     ) -> Result<Self> {
         let (mut published, mut tables) = (InMemory::new(geography), Vec::new());
         for folder in folders {
-            let release = Publication::read(folder)?;
+            let mut release = Publication::read(folder)?;
+            // The worlds take long to make, so they are judged with the numbers of this program.
+            if release.manifest.facts().error_model().is_some() {
+                release.manifest.record(Fact::ErrorModel(&ErrorModel::BUILT_IN));
+            }
             let weighted = Weighted::read(&|file| std::fs::read(file), folder, &release.manifest)?;
             published.add(&release, weighted.as_ref())?;
             for basis in [Basis::Customers].into_iter().chain(weighted.map(|_| Basis::Adults)) {
@@ -254,9 +260,7 @@ impl World {
                 let origin = Origin::new(release, table.name(), table.keys(), &figure.column);
                 let has_truth =
                     |label: &String| !publication::pools::is_pool(label) && label != "passer";
-                let mut cells = table.cells(&figure.column, &[])?;
-                estimator::daytime::note_gains(&origin, &**table, &mut cells)?;
-                for cell in cells {
+                for cell in table.cells(&figure.column, &[])? {
                     if cell.measured.is_some() && cell.labels.iter().all(has_truth) {
                         let labels = table
                             .keys()

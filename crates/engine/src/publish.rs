@@ -5,8 +5,6 @@
 //! command. The crate `publication` defines their contents.
 
 mod audience;
-#[doc(hidden)]
-pub mod corrections;
 mod csvw;
 mod explorer;
 mod extension;

@@ -13,3 +13,8 @@ pub fn measured_days(release: &Manifest) -> Vec<Date> {
         .map(|days| days.positions().filter_map(|position| month.get(position).copied()).collect())
         .unwrap_or_default()
 }
+
+/// The hour of the clock at which a label of an hour or a part of the day is counted.
+pub(crate) fn hour_of(label: &str) -> Option<u8> {
+    label.parse().ok().or_else(|| publication::dimension::dayparts::middle(label))
+}

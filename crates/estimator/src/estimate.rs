@@ -5,9 +5,10 @@ mod comparison;
 use publication::dimension::Dimension;
 use publication::share_guard::NoisyCount;
 use publication::{Manifest, Ratio};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 pub use self::comparison::{Break, Change, Comparison};
+use crate::correction::Correction;
 use crate::float;
 use crate::measure::Unit;
 use crate::published::Basis;
@@ -64,7 +65,7 @@ impl State {
 }
 
 /// A value with its 95 % range, rounded outwards to the digits of its unit.
-#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Figure {
     /// The best guess.
@@ -221,6 +222,12 @@ impl Estimate {
         self.published().map(|quantity| self.limited(quantity.value(), quantity.noise_range()))
     }
 
+    /// What has moved it away from the published figures, in order.
+    #[must_use]
+    pub fn corrections(&self) -> Vec<Correction> {
+        self.published().map(|quantity| quantity.corrections.list()).unwrap_or_default()
+    }
+
     /// Its state as programs read it: a sum that lacks parts is `partial`.
     #[must_use]
     pub fn state_name(&self) -> &'static str {
@@ -358,7 +365,8 @@ pub(crate) fn bound_small_parts(parts: &mut [Estimate]) {
         // They may all be empty, or all lie just under the threshold, so they have one source.
         let share =
             Quantity::exact(likely).with_error(Source::named("too small"), likely, most - likely);
-        part.quantity = Some(smallest.combine(&share, |smallest, share| smallest * share));
+        let imputed = smallest.combine(&share, |smallest, share| smallest * share);
+        part.quantity = Some(imputed.corrected_from(0.0, Correction::SmallParts));
     }
 }
 

@@ -1,4 +1,4 @@
-//! Answers a request: `lookup` picks the tables, `count` reads and adds their cells, `ratios` divides, and `compare`
+//! Answers a request: `lookup` picks the tables, `count` reads and adds their cells, `wholes` holds parts within wholes, `ratios` divides, and `compare`
 //! sets them against another period or place.
 
 mod all_partners;
@@ -11,10 +11,12 @@ mod neighbours;
 mod other_tables;
 mod rates;
 mod ratios;
+mod resolution;
 mod shared_audiences;
 mod silent_crowds;
 mod unanswered;
 mod visitors;
+mod wholes;
 mod without_age;
 
 use std::cell::{Cell, OnceCell, RefCell};
@@ -28,6 +30,7 @@ use self::compare::CommonBasis;
 use self::crowds_next_door::Turnouts;
 pub use self::lookup::Layout;
 use self::neighbours::DistrictMap;
+pub use self::resolution::UnresolvedPlace;
 use crate::estimate::Answer;
 use crate::measure::Formula;
 use crate::model::Model;
@@ -59,21 +62,15 @@ impl<'published> Estimator<'published> {
     /// # Errors
     /// As [`Model::built_in`].
     pub fn new(published: &'published dyn Published) -> Result<Self> {
-        Ok(Self::with_model(published, Model::built_in()?))
-    }
-
-    /// With other constants, such as those that are being fitted.
-    #[must_use]
-    pub fn with_model(published: &'published dyn Published, model: &'published Model) -> Self {
-        Self {
+        Ok(Self {
             published,
-            model,
+            model: Model::built_in()?,
             opened: RefCell::default(),
             columns: RefCell::default(),
             turnouts: RefCell::default(),
             district_map: OnceCell::new(),
             compared_with: Cell::default(),
-        }
+        })
     }
 
     /// The estimates of a request; none if no table that the reader may see can give them.
@@ -111,7 +108,7 @@ impl<'published> Estimator<'published> {
             _ if request.by.iter().any(|key| key.is_second_site()) => {
                 self.shared_audiences(request)
             }
-            (Formula::Counted(_), Form::Count) => self.fullest_count(request),
+            (Formula::Counted(_), Form::Count) => self.consistent_count(request),
             (Formula::Counted(_), Form::Share) => self.shares(request),
             (Formula::Counted(_), Form::Index) => self.indexes(request),
             (Formula::Counted(_), Form::PerResident) => self.rates(request),

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use error::Result;
-use publication::dimension::Dimension;
+use publication::dimension::{Dimension, dayparts};
 use serde::Serialize;
 
 use crate::estimate::{Answer, Estimate, State};
@@ -49,11 +49,16 @@ pub struct Median {
     pub most: usize,
 }
 
-/// Whether a quotient is clearly above 1, as one of `tried` that were looked at.
+/// How many times as wide a 95 % range must be, for one of `tried` that were looked at.
 ///
-/// Bonferroni's z for n tests has z² ≈ 1.96² + 1.77 ln n, within 1 % up to a hundred tests.
+/// Bonferroni's z for n tests has z² ≈ 1.96² + 1.77 ln n, within 3 % up to a million tests.
+pub(crate) fn widening_for(tried: usize) -> f64 {
+    (1.0 + 1.77 * float(tried.max(1)).ln() / (Z95 * Z95)).sqrt()
+}
+
+/// Whether a quotient is clearly above 1, as one of `tried` that were looked at.
 fn is_clearly_above_one(ratio: &Quantity, tried: usize) -> bool {
-    let wider = (1.0 + 1.77 * float(tried.max(1)).ln() / (Z95 * Z95)).sqrt();
+    let wider = widening_for(tried);
     ratio.value().ln() > wider * (ratio.value() / ratio.range()[0]).ln()
 }
 
@@ -85,6 +90,37 @@ pub fn peak(estimates: &[Estimate]) -> Option<Peak> {
         State::NotMeasured => false,
     };
     Some(Peak { top, contenders: (0..estimates.len()).filter(may_be_largest).collect() })
+}
+
+/// The same among parts of the day. Each counts by the hour, or the longest would win.
+#[must_use]
+pub fn peak_by_the_hour(parts: &[Estimate]) -> Option<Peak> {
+    let by_the_hour = |part: &Estimate| {
+        let label = part.labels.iter().find(|label| dayparts::middle(label).is_some());
+        let hours =
+            label.map_or(1, |label| (0..24).filter(|hour| dayparts::holds(label, *hour)).count());
+        part.clone().times(float(hours.max(1)).recip())
+    };
+    peak(&parts.iter().map(by_the_hour).collect::<Vec<_>>())
+}
+
+/// The position of the largest fall among figures that are now too small to publish. `before` has their partners.
+///
+/// Such a fall has no change to test, and is clear if the partner had twice the most that a hidden figure can have.
+#[must_use]
+pub fn fall_below_threshold(now: &[Estimate], before: &[Estimate]) -> Option<usize> {
+    let has_fallen = |position: &usize| {
+        let (hidden, earlier) = (&now[*position], &before[*position].support);
+        let at_most = 2.0 * hidden.support.customers;
+        hidden.state == State::TooSmall
+            && at_most > 0.0
+            && before[*position].state == State::Published
+            && earlier.customers - widening_for(now.len()) * earlier.customers_noise > 2.0 * at_most
+    };
+    let size = |position: &usize| before[*position].value().unwrap_or_default();
+    (0..now.len().min(before.len()))
+        .filter(has_fallen)
+        .max_by(|first, second| size(first).total_cmp(&size(second)))
 }
 
 /// The busiest of the days of a request for one place, if it is clearly ahead of all others.

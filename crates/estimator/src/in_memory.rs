@@ -54,7 +54,7 @@ impl InMemory {
         release: &Publication,
         weighted: Option<&Weighted>,
     ) -> Result<()> {
-        if let Some(calendar) = release.manifest.calendar() {
+        if let Some(calendar) = release.manifest.facts().calendar() {
             let month: publication::Period = release.manifest.period.parse()?;
             self.calendar =
                 std::mem::take(&mut self.calendar).with_month(month.first_day(), &calendar);

@@ -13,12 +13,14 @@
 #![doc(hidden)]
 
 mod calendar;
+mod correction;
+pub mod counts;
 pub mod crowd;
-pub mod daytime;
 mod estimate;
 mod estimator;
 pub mod finding;
 mod in_memory;
+mod legacy;
 pub mod measure;
 pub mod model;
 mod published;
@@ -32,12 +34,13 @@ mod sheet;
 mod tests;
 pub mod tidy;
 pub mod unknown_age;
-pub mod unserved;
+mod unserved;
 pub mod weights;
 
 pub use self::calendar::measured_days;
+pub use self::correction::Correction;
 pub use self::estimate::{Answer, Break, Change, Comparison, Estimate, Figure, State};
-pub use self::estimator::{Catchment, Estimator, Layout, PoolMembers};
+pub use self::estimator::{Catchment, Estimator, Layout, PoolMembers, UnresolvedPlace};
 pub use self::in_memory::InMemory;
 pub use self::measure::Measure;
 pub use self::model::Model;
@@ -49,8 +52,7 @@ pub use self::released_columns::{ColumnEstimates, ReleaseEstimates};
 pub use self::request::{Against, Filter, Form, Request, When, far_end_of};
 pub use self::sheet::SheetTable;
 
-/// The standard deviations on each side of a range that holds 95 times in 100.
-pub const Z95: f64 = 1.96;
+pub use publication::uncertainty::Z95;
 
 /// A count as a floating-point number.
 pub(crate) fn float(count: impl TryInto<u32>) -> f64 {

@@ -68,6 +68,10 @@ pub(crate) struct Counted {
     /// The measure whose rise on a date gives the size of a crowd.
     pub sizes_crowds_by: Option<&'static Measure>,
     pub residents: Residents,
+    /// A measure of more people, which is measured at least as well. This one never exceeds it.
+    pub within: Option<&'static Measure>,
+    /// A measure of fewer people, which is measured better. This one never falls below it.
+    pub contains: Option<&'static Measure>,
 }
 
 /// One measure divided by another.
@@ -186,6 +190,8 @@ const DIFFERENT: Counted = Counted {
     index_bases: &[],
     sizes_crowds_by: None,
     residents: Residents::NotToldApart,
+    within: None,
+    contains: None,
 };
 const ADDED: Counted = Counted { over_days: OverDays::Sum, ..DIFFERENT };
 const DAILY: Counted = Counted { over_days: OverDays::Mean, ..DIFFERENT };
@@ -225,11 +231,11 @@ measures! {
 
     PRESENT_ON_ANY_DAY "present_on_any_day", People, PLACES,
     "Different people who were in a place at an hour on at least one day."
-    => Counted Counted { readings: &[read("present_population", PEOPLE_COLUMN)], ..DIFFERENT };
+    => Counted Counted { readings: &[read("present_population", PEOPLE_COLUMN)], contains: Some(&PRESENT), ..DIFFERENT };
 
     ACTIVE_PHONES "active_phones", Count, PLACES,
     "Phones that use the network in a place during an hour or a part of an average day; more people are there."
-    => Counted Counted { readings: &[read("presence", AVERAGE_DAY)], ..DAILY };
+    => Counted Counted { readings: &[read("presence", AVERAGE_DAY)], within: Some(&ACTIVE_ON_ANY_DAY), ..DAILY };
 
     ACTIVE_ON_ANY_DAY "active_on_any_day", People, PLACES,
     "Different phones that used the network in a place during an hour or a part of the day, on at least one day."
@@ -247,6 +253,7 @@ measures! {
         parts: GROUPS_IN_A_PLACE,
         index_bases: &[&PEOPLE, &RESIDENTS],
         residents: Residents::Included,
+        contains: Some(&VISITORS),
         ..DIFFERENT
     };
 
@@ -292,6 +299,7 @@ measures! {
         ],
         parts: &[D::Dwell],
         also_adds_over: &[D::PresentIn, D::Zone],
+        within: Some(&VISITORS),
         ..ADDED
     };
 
@@ -307,6 +315,7 @@ measures! {
         ],
         parts: &[D::Dwell],
         also_adds_over: &[D::PresentIn],
+        within: Some(&VISITORS),
         ..DAILY
     };
 
@@ -321,7 +330,7 @@ measures! {
 
     SHARED_PEOPLE "shared_people", People, &[D::PresentIn, D::PresentLad],
     "Different people who were seen to stay both in a place and in another one, residents included."
-    => Counted Counted { readings: &[read("cross_visit", PEOPLE_COLUMN)], ..DIFFERENT };
+    => Counted Counted { readings: &[read("cross_visit", PEOPLE_COLUMN)], within: Some(&PEOPLE), ..DIFFERENT };
 
     FOREIGN_VISITORS "foreign_visitors", People, &[D::PresentIn, D::PresentLad],
     "Phones from abroad on this network alone, by their main destination; unless day trips are chosen, those that stayed a night."
@@ -386,15 +395,15 @@ measures! {
 
     SHARED_AUDIENCE "shared_audience", People, &[D::Site],
     "Different people who used both a site and another one; a share is of the first site's audience."
-    => Counted Counted { readings: &[read("web_cross_visit", PEOPLE_COLUMN)], ..DIFFERENT };
+    => Counted Counted { readings: &[read("web_cross_visit", PEOPLE_COLUMN)], within: Some(&AUDIENCE), ..DIFFERENT };
 
     DAILY_AUDIENCE "daily_audience", Count, SITES,
     "The audience of an average day."
-    => Counted Counted { readings: &[read("web_usage", AVERAGE_DAY)], ..DAILY };
+    => Counted Counted { readings: &[read("web_usage", AVERAGE_DAY)], within: Some(&AUDIENCE), ..DAILY };
 
     LOCAL_AUDIENCE "local_audience", People, PLACES,
     "Different people who were seen to stay in a place, and used a site anywhere."
-    => Counted Counted { readings: &[read("place_web", PEOPLE_COLUMN)], ..DIFFERENT };
+    => Counted Counted { readings: &[read("place_web", PEOPLE_COLUMN)], within: Some(&PEOPLE), ..DIFFERENT };
 
     REACH "reach", Percent, SITES,
     "The audience of a site, as a share of all who used any site."
@@ -462,6 +471,7 @@ impl Measure {
                         .copied()
                         .chain(scaled_to)
                         .chain(counted.sizes_crowds_by)
+                        .chain(self.bounding_measures())
                         .flat_map::<Vec<_>, _>(read_by),
                 );
             }
@@ -470,6 +480,20 @@ impl Measure {
         products.sort_unstable();
         products.dedup();
         products
+    }
+
+    /// The measures that may bound its figures, directly or through each other.
+    fn bounding_measures(&self) -> Vec<&'static Self> {
+        let counted = self.counted();
+        let nearest = [counted.within, counted.contains].into_iter().flatten();
+        let mut measures: Vec<&Self> =
+            nearest.flat_map(|other| [vec![other], other.bounding_measures()].concat()).collect();
+        // People by their home are among its residents.
+        measures.extend(
+            (self.unit == Unit::People && counted.parts.contains(&D::District))
+                .then_some(&RESIDENTS),
+        );
+        measures
     }
 
     /// Whether its figures may be put together over the labels of a key.

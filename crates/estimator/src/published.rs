@@ -9,6 +9,8 @@ use publication::{Manifest, Ratio, Weighted};
 use reference::{Calendar, Geography};
 use serde::Serialize;
 
+use crate::counts::Calibration;
+
 /// Whom figures count.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "snake_case")]
@@ -35,7 +37,7 @@ impl Basis {
 pub fn hides_only_small_cells(release: &Manifest) -> bool {
     let is_of_stays_alone = release.snapshot.split(' ').next() == Some("stays");
     release.cells_withdrawn == 0
-        && (release.markings() == 0 || is_of_stays_alone || release.days().is_none())
+        && (release.facts().markings() == 0 || is_of_stays_alone || release.days().is_none())
 }
 
 /// Keys, each with the labels of which a row must have one.
@@ -68,6 +70,11 @@ pub trait Published {
 
     /// Whether the reader sees all places, so that a sum over them is a total.
     fn sees_all_places(&self) -> bool;
+
+    /// What the operator's independent counts say of the errors.
+    fn calibration(&self) -> Calibration {
+        Calibration::default()
+    }
 
     /// What people call a place or a site.
     fn name(&self, key: Dimension, code: &str) -> Option<String>;
@@ -116,7 +123,7 @@ pub struct Cell {
     pub weight_error: f64,
     /// The same for the noise of that weight, where it was taken out of the interval.
     pub(crate) weight_noise: f64,
-    /// Of people present: the share that came since the night, or less than nothing if people left (`daytime`).
+    /// Of people present: the share that came since the night, or less than nothing if people left (`legacy::daytime`).
     pub(crate) share_of_gain: f64,
     /// Whether nothing was loaded of it, or it has no weight.
     pub is_missing: bool,
@@ -148,5 +155,50 @@ impl Measured {
             Some(range_low) => Self { interval, range_low, range_high },
             None => Self { interval, range_low: interval.lo, range_high: Some(interval.hi) },
         }
+    }
+}
+
+/// A reader's releases with another calibration, and perhaps only those that were made up to a time.
+pub(crate) struct Restricted<'reader> {
+    pub published: &'reader dyn Published,
+    pub calibration: Calibration,
+    pub created_until: Option<&'reader str>,
+}
+
+impl Published for Restricted<'_> {
+    fn releases(&self, product: &str) -> Vec<&Manifest> {
+        let mut releases = self.published.releases(product);
+        releases.retain(|release| {
+            self.created_until.is_none_or(|last| release.created.as_str() <= last)
+        });
+        releases
+    }
+
+    fn tables(&self, release: &Manifest, basis: Basis) -> Result<Vec<Rc<dyn Table>>> {
+        self.published.tables(release, basis)
+    }
+
+    fn pools(&self, release: &Manifest) -> Result<ReleasePools> {
+        self.published.pools(release)
+    }
+
+    fn geography(&self) -> &Geography {
+        self.published.geography()
+    }
+
+    fn calendar(&self) -> &Calendar {
+        self.published.calendar()
+    }
+
+    fn sees_all_places(&self) -> bool {
+        self.published.sees_all_places()
+    }
+
+    fn calibration(&self) -> Calibration {
+        self.calibration
+    }
+
+    fn name(&self, key: Dimension, code: &str) -> Option<String> {
+        self.published.name(key, code)
     }
 }

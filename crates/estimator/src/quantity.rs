@@ -9,8 +9,13 @@
 
 use std::cmp::Ordering;
 
+use crate::correction::{Correction, Corrections};
+
 /// No end of a positive number lies under this share of it; the logarithm needs some.
 const LEAST_SHARE: f64 = 0.01;
+
+/// A correction by a smaller share than this is not worth naming.
+const SAME_WITHIN: f64 = 1e-4;
 
 /// The name of one cause of error. Numbers with the same source err together.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -55,13 +60,27 @@ pub struct Quantity {
     value: f64,
     /// In the order of their sources.
     effects: Vec<Effect>,
+    pub(crate) corrections: Corrections,
 }
 
 impl Quantity {
     /// A number without error.
     #[must_use]
     pub const fn exact(value: f64) -> Self {
-        Self { value, effects: Vec::new() }
+        Self { value, effects: Vec::new(), corrections: Corrections::NONE }
+    }
+
+    /// Notes that a correction has moved it from the value `before`, unless that is the same.
+    pub(crate) fn corrected_from(mut self, before: f64, correction: Correction) -> Self {
+        if (self.value - before).abs() > SAME_WITHIN * before.abs() {
+            self.corrections = self.corrections.union(Corrections::of(correction));
+        }
+        self
+    }
+
+    /// This number times the exact factor of a correction.
+    pub(crate) fn corrected_by(&self, factor: f64, correction: Correction) -> Self {
+        self.times(factor).corrected_from(self.value, correction)
     }
 
     /// The best guess.
@@ -123,6 +142,7 @@ impl Quantity {
     #[must_use]
     pub fn combine(&self, other: &Self, formula: impl Fn(f64, f64) -> f64) -> Self {
         let value = formula(self.value, other.value);
+        let corrections = self.corrections.union(other.corrections);
         let mut effects = Vec::with_capacity(self.effects.len().max(other.effects.len()));
         let (mut left, mut right) =
             (self.effects.iter().peekable(), other.effects.iter().peekable());
@@ -131,7 +151,7 @@ impl Quantity {
                 (Some(first), Some(second)) => first.source.cmp(&second.source),
                 (Some(_), None) => Ordering::Less,
                 (None, Some(_)) => Ordering::Greater,
-                (None, None) => return Self { value, effects },
+                (None, None) => return Self { value, effects, corrections },
             };
             let (first, second) =
                 (left.next_if(|_| order.is_le()), right.next_if(|_| order.is_ge()));
@@ -151,6 +171,7 @@ impl Quantity {
         for term in terms {
             sum.value += term.value;
             sum.effects.extend(&term.effects);
+            sum.corrections = sum.corrections.union(term.corrections);
         }
         sum.effects.sort_by_key(|effect| effect.source);
         sum.effects.dedup_by(|later, kept| {

@@ -20,16 +20,16 @@ use error::Result;
 use jiff::civil::Date;
 use publication::dimension::bands::{PASSER, STAYERS};
 use publication::dimension::{DAY_TYPES, Dimension};
+use publication::legacy::is_legacy;
 use publication::{Manifest, Partition, Ratio, View};
 
 use crate::calendar::measured_days;
+use crate::counts::Calibration;
 use crate::estimator::Estimator;
 use crate::measure::{PEOPLE, VISITORS};
+use crate::published::Restricted;
 use crate::quantity::{Quantity, Source};
 use crate::request::{Request, When};
-
-/// From this version of the method on, footfall's weights are learned on the network.
-const FIRST_LEARNED_METHOD: u32 = 5;
 
 const RESIDENT: &str = STAYERS[0];
 
@@ -325,19 +325,19 @@ impl<'answer> QuestionEstimator<'answer> {
             }
             None => request.by(scope.place_key).during(When::Month(self.answer.period.parse()?)),
         };
-        let Some(estimates) = self.estimator.estimate(&request)? else { return Ok(None) };
-        // A later release must not change a figure that was given.
-        let is_usable = |release: &&Manifest| {
-            release.method.get() >= FIRST_LEARNED_METHOD
-                && (self.answer.question.is_none() || release.created <= self.answer.created)
+        // Neither a later release nor later counts may change a figure that was given.
+        let published = Restricted {
+            published: self.estimator.published,
+            calibration: Calibration::default(),
+            created_until: self.answer.question.as_ref().map(|_| self.answer.created.as_str()),
         };
-        if !estimates.releases.iter().filter(|release| release.days().is_some()).all(is_usable)
-            || estimates.basis != crate::Basis::Adults
-        {
+        let estimator = Estimator::new(&published)?;
+        let Some(estimates) = estimator.estimate(&request)? else { return Ok(None) };
+        if is_legacy(estimates.releases[0]) || estimates.basis != crate::Basis::Adults {
             return Ok(None);
         }
         let mut seen: HashMap<Vec<String>, f64> = HashMap::new();
-        for layout in self.estimator.choose(&request, None)? {
+        for layout in estimator.choose(&request, None)? {
             if layout.keys().iter().any(|key| *key != segment_key && !request.by.contains(key)) {
                 return Ok(None);
             }

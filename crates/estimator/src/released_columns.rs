@@ -254,7 +254,8 @@ impl Estimator<'_> {
         selection: &Selection<'_>,
         estimates: &mut ColumnEstimates,
     ) -> Result<()> {
-        let origin = Origin::new(release, table.name(), table.keys(), estimates.column);
+        let mut origin = Origin::new(release, table.name(), table.keys(), estimates.column);
+        origin.calibration = self.published.calibration();
         for cell in table.cells(estimates.column, selection)? {
             let estimate = self.estimate_of(&origin, cell, estimates.unit, None);
             estimates.figures.extend(estimate.figure().map(|figure| (estimate.labels, figure)));

@@ -1,9 +1,11 @@
 //! The estimator on made-up releases, whose true figures are known.
 
 mod changes;
+mod counts;
 mod daytime;
 mod hidden;
-mod legacy;
+mod identities;
+mod modelled;
 mod one_number;
 mod operator;
 mod requests;

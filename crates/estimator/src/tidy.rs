@@ -286,6 +286,10 @@ impl TidyTable {
             column("days", Kind::Integer, "how many days were measured"),
             text("release", "the id of the release"),
         ]);
+        if self.is_compared {
+            let summary = "how many days the change rests on, where it is not the plain ratio of the two periods' figures";
+            columns.push(column("days_compared", Kind::Integer, summary));
+        }
         columns
     }
 
@@ -457,6 +461,10 @@ impl TidyTable {
             days.map(|days| days.to_string()),
             Some(answer.releases[0].id.clone()),
         ]);
+        if self.is_compared {
+            let change = estimate.comparison.as_ref().and_then(Comparison::change);
+            row.push(change.and_then(|change| change.days).map(|days| days.to_string()));
+        }
         row
     }
 }

@@ -28,9 +28,6 @@ const LEAST_SHARE: f64 = 0.02;
 const LEVELS: [Dimension; 4] =
     [Dimension::District, Dimension::Lad, Dimension::Area, Dimension::Region];
 
-/// The key in the `codes_hash` of a weighted release with their share of all customers who have a home.
-pub const SHARE_KEY: &str = "share_of_unknown_age";
-
 /// The customers of unknown age for each other one, in a release of any product with ages.
 ///
 /// Its weights know their share. Without those, it is the share that its tables leave out, unless a table by home leaves
@@ -41,7 +38,7 @@ pub(crate) fn odds_in(release: &Manifest) -> Option<f64> {
         let share = release.quality.iter().find_map(|record| record.outside)?;
         (!keys.any(Dimension::is_home)).then_some(share.value)
     };
-    let recorded = release.codes_hash.get(SHARE_KEY).and_then(|share| share.parse().ok());
+    let recorded = release.facts().share_of_unknown_age();
     recorded.or_else(left_out).map(|share: f64| share / (1.0 - share).max(LEAST_SHARE))
 }
 

@@ -9,25 +9,6 @@ use publication::Manifest;
 use publication::dimension::Dimension;
 use reference::{Geography, Level};
 
-/// The keys in `codes_hash`. A manifest has the shorter of the two lists, as JSON, and none if all districts are served.
-pub const KEYS: [&str; 2] = [UNSERVED, SERVED];
-const UNSERVED: &str = "unserved_districts";
-const SERVED: &str = "served_districts";
-
-/// Notes the codes of the districts of each kind.
-pub(crate) fn record(manifest: &mut Manifest, served: &[&str], unserved: &[&str]) {
-    let (key, codes) =
-        if served.len() < unserved.len() { (SERVED, served) } else { (UNSERVED, unserved) };
-    if !unserved.is_empty() {
-        manifest.codes_hash.insert(key.to_owned(), serde_json::json!(codes).to_string());
-    }
-}
-
-/// Whether a release records any such district.
-pub(crate) fn has_any(release: &Manifest) -> bool {
-    KEYS.iter().any(|key| release.codes_hash.contains_key(*key))
-}
-
 /// The places of any level that lie in such a district, or contain one.
 pub(crate) struct UnservedPlaces<'geography> {
     geography: &'geography Geography,
@@ -42,13 +23,11 @@ impl<'geography> UnservedPlaces<'geography> {
         keys: &[Dimension],
         geography: &'geography Geography,
     ) -> Option<Self> {
-        let (key, list) =
-            KEYS.iter().find_map(|key| Some((*key, release.codes_hash.get(*key)?)))?;
-        let listed: BTreeSet<String> = serde_json::from_str(list).ok()?;
+        let unserved = release.facts().unserved_districts()?;
         let mut places = BTreeSet::new();
         for (position, sector) in geography.sectors.iter().enumerate() {
             let district = &geography.districts[usize::from(sector.district)];
-            if listed.contains(&district.code) == (key == UNSERVED) {
+            if unserved.contains(&district.code) {
                 let levels = keys.iter().filter_map(|key| key.level());
                 places.extend(
                     levels.filter_map(|level| Some((level, geography.number(position, level)?))),

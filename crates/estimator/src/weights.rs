@@ -22,6 +22,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use publication::dimension::dayparts;
 use publication::dimension::{Codes, Dimension};
+use publication::facts::Fact;
 use publication::{
     ALL, Manifest, Measure, OTHER, Ratio, Row, Sheet, View, Weighted, WeightedRow, WeightsRecord,
     Words,
@@ -105,7 +106,7 @@ impl Weigher {
             housed: outside
                 .map_or(1.0, |it| ((1.0 - it.value) / (1.0 - kinds.without_age)).clamp(0.0, 1.0)),
             kinds,
-            days_seen: manifest.days_of_night_homes(),
+            days_seen: manifest.facts().days_of_night_homes(),
             consent: Consent::of(manifest),
             record: WeightsRecord {
                 residents_release: manifest.id.clone(),
@@ -130,15 +131,14 @@ impl Weigher {
     /// Notes in a manifest whom its figures may lack: customers of unknown age, and the adults of unserved districts.
     pub fn record_lacking(&self, codes: &Codes, manifest: &mut Manifest) {
         if self.kinds.without_age > 0.0 {
-            let share = format!("{:.4}", self.kinds.without_age);
-            manifest.codes_hash.insert(crate::unknown_age::SHARE_KEY.to_owned(), share);
+            manifest.record(Fact::ShareOfUnknownAge(self.kinds.without_age));
         }
         let (mut served, mut unserved) = (Vec::new(), Vec::new());
         for (code, sectors) in sectors_by_label(codes, Dimension::District) {
             let share = self.homes.place(sectors.into_iter()).unserved([true; homes::GROUPS]);
             if share > UNSERVED_MAX { &mut unserved } else { &mut served }.push(code);
         }
-        crate::unserved::record(manifest, &served, &unserved);
+        manifest.record(Fact::Service { served: &served, unserved: &unserved });
     }
 
     /// Of the customers in use who live in each local authority, the share whose address is known.

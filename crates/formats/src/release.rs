@@ -228,7 +228,7 @@ fn facts(
     }));
     let caveat = of.caveat();
     notes.splice(0..0, caveat.into_iter().chain(publication::omissions(of)));
-    notes.extend(of.clock_to_name().map(publication::clock_note));
+    notes.extend(of.facts().clock_to_name().map(publication::clock_note));
     notes.extend(publication.sheet.has_outages().then(|| {
         "outage: the share of radio cells' hours that was lost at the place and time of a row. Above 0, a count may be \
          too low, or hidden, because masts had failed or are shut near a sensitive place, and not because people were absent."

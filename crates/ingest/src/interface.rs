@@ -39,3 +39,5 @@ pub use crate::sources::deliveries::Brings;
 pub use crate::sources::load_options::Terms;
 #[doc(hidden)]
 pub use crate::web::site_draft::{SiteDraft, draft_sites};
+#[doc(hidden)]
+pub use crate::web::site_list::{Row as TableRow, Table};

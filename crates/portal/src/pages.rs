@@ -11,6 +11,7 @@ pub mod area;
 mod audience;
 mod catalogue;
 mod console;
+mod counts;
 mod crowd;
 mod decision;
 mod downloads;

@@ -1,11 +1,6 @@
 //! The kinds of customer whom some tables count and others do not. A release of residents publishes their shares, so that
 //! each table is weighted by the people whom it counts. Source: docs/population.md.
 
-use crate::Manifest;
-
-/// The key in `codes_hash` with the number of days from which night homes and dormant SIMs were told.
-pub(crate) const NIGHTS: &str = "days_of_night_homes";
-
 /// How the `rows` of a quality record about a kind of customer begin.
 pub const PREFIX: &str = "customers ";
 
@@ -69,20 +64,5 @@ impl CustomerKind {
         Self::ALL
             .into_iter()
             .find(|kind| rows.starts_with(&kind.rows(Some(""))) || rows == kind.rows(None))
-    }
-}
-
-impl Manifest {
-    /// Notes that customers without an address are at the night homes that so many days show.
-    #[doc(hidden)]
-    pub fn record_night_homes(&mut self, days: usize) {
-        self.codes_hash.insert(NIGHTS.to_owned(), days.to_string());
-    }
-
-    /// Those days; none if all homes are addresses.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn days_of_night_homes(&self) -> Option<usize> {
-        self.codes_hash.get(NIGHTS)?.parse().ok()
     }
 }

@@ -1,21 +1,15 @@
-//! The people whom the first days of a month lack in the daily series, because their phones have made no event yet.
+//! The people whom the first days of a month lack among those present, because their phones have made no event yet.
 //!
 //! Each month has its own pseudonyms, so on its first night a silent phone cannot be told from a dormant one, and is nowhere.
 //! If people's rates of use vary about exponentially around n spells a day, the odds of no spell in d days are 1 / (n·d).
-//! Whole days of silence make them about 1.3 times that: 0.7 to 1.6 on the calls of two studies (docs/place-accuracy.md).
+//! On the calls of two studies they were 0.7 to 1.6 times that (docs/place-accuracy.md).
 //!
-//! Example: with 5 spells a day, the 1st lacks 1.3 / 5 × (1 − 1/14) = 24 people for each 100 that it has, and the 7th lacks 2.
+//! Example: with 5 spells a day, the 1st lacks 1 / 5 × (1 − 1/14) = 19 people for each 100 that it has, and the 7th lacks 1.
 
 use jiff::civil::Date;
 
-use crate::{Inference, Manifest};
-
-/// How the keys in `codes_hash` begin. The date follows; the value has the loaded days from which it was drawn, and then
-/// those from which its weights told dormant SIMs.
-pub(crate) const PREFIX: &str = "days_seen_for_";
-
-/// The odds of not being seen, times the spells that were expected.
-const SILENCE: f64 = 1.3;
+use crate::facts::{DaysSeen, Fact};
+use crate::{Inference, Manifest, Period};
 
 /// Whoever is silent for so long is dormant.
 const DAYS_ENOUGH: u8 = 14;
@@ -27,47 +21,63 @@ const SPELLS_UNKNOWN: f64 = 4.0;
 pub const ERROR: f64 = 0.6;
 
 /// The people who are not yet seen after some days, for each one who is.
-fn odds_of_not_yet_seen(days: u8, spells: f64) -> f64 {
-    let days = f64::from(days.clamp(1, DAYS_ENOUGH));
-    SILENCE / spells.max(1.0) * (days.recip() - f64::from(DAYS_ENOUGH).recip())
+fn odds_of_not_yet_seen(manifest: &Manifest, days: usize) -> f64 {
+    let days = f64::from(u8::try_from(days).unwrap_or(u8::MAX).clamp(1, DAYS_ENOUGH));
+    crate::legacy::silence_of_first_days(manifest) / spells(manifest).max(1.0)
+        * (days.recip() - f64::from(DAYS_ENOUGH).recip())
 }
 
 /// The spells of a day in a release.
-fn spells(manifest: &Manifest) -> f64 {
+#[must_use]
+pub fn spells(manifest: &Manifest) -> f64 {
     let density = manifest.inference.as_ref().and_then(Inference::density);
     density.map_or(SPELLS_UNKNOWN, |density| density.spells)
 }
 
-/// The days from which a date was drawn, and then perhaps those of its weights.
-fn days_seen(manifest: &Manifest, date: Date) -> impl Iterator<Item = u8> {
-    let recorded = manifest.codes_hash.get(&format!("{PREFIX}{date}"));
-    recorded.into_iter().flat_map(|days| days.split(' ')).filter_map(|days| days.parse().ok())
-}
-
 /// Notes that some dates are drawn from so many loaded days.
 pub fn record(manifest: &mut Manifest, dates: impl Iterator<Item = Date>, days: usize) {
-    manifest.codes_hash.extend(dates.map(|date| (format!("{PREFIX}{date}"), days.to_string())));
+    for date in dates {
+        manifest.record(Fact::DaysSeen(date, DaysSeen { people: days, weights: None }));
+    }
+}
+
+/// Notes that a release which is no series is drawn from all its loaded days. Its month's first date stands for them.
+pub fn record_month(manifest: &mut Manifest) {
+    if let Some((date, days)) = first_date(manifest).zip(manifest.days()) {
+        record(manifest, std::iter::once(date), days.loaded);
+    }
+}
+
+/// The [`factor`] of such a release; 1 if it noted nothing.
+#[must_use]
+pub fn factor_of_month(manifest: &Manifest, is_weighted: bool) -> f64 {
+    first_date(manifest).map_or(1.0, |date| factor(manifest, date, is_weighted))
+}
+
+fn first_date(manifest: &Manifest) -> Option<Date> {
+    manifest.period.parse().ok().map(Period::first_day)
 }
 
 /// Notes that all its dates are weighted by residents whose dormant SIMs were told from so many days.
 pub fn record_weights(manifest: &mut Manifest, days_of_weights: usize) {
-    for (_, days) in manifest.codes_hash.iter_mut().filter(|(key, _)| key.starts_with(PREFIX)) {
-        *days = format!("{} {days_of_weights}", days.split(' ').next().unwrap_or_default());
+    for (date, days) in manifest.facts().all_days_seen() {
+        manifest.record(Fact::DaysSeen(date, DaysSeen { weights: Some(days_of_weights), ..days }));
     }
 }
 
 /// Takes over what an earlier release of the series has noted of its dates.
 pub fn take_over(manifest: &mut Manifest, earlier: &Manifest) {
-    for (key, days) in earlier.codes_hash.iter().filter(|(key, _)| key.starts_with(PREFIX)) {
-        manifest.codes_hash.entry(key.clone()).or_insert_with(|| days.clone());
+    for (date, days) in earlier.facts().all_days_seen() {
+        if manifest.facts().days_seen(date).is_none() {
+            manifest.record(Fact::DaysSeen(date, days));
+        }
     }
 }
 
 /// What a date's people are multiplied by. Weights from few days have made up for as many phones already.
 #[must_use]
 pub fn factor(manifest: &Manifest, date: Date, is_weighted: bool) -> f64 {
-    let spells = spells(manifest);
-    let mut raised = days_seen(manifest, date).map(|days| 1.0 + odds_of_not_yet_seen(days, spells));
-    let of_date = raised.next().unwrap_or(1.0);
-    of_date / raised.next().filter(|_| is_weighted).unwrap_or(1.0)
+    let Some(DaysSeen { people, weights }) = manifest.facts().days_seen(date) else { return 1.0 };
+    let raised = |days| 1.0 + odds_of_not_yet_seen(manifest, days);
+    raised(people) / weights.filter(|_| is_weighted).map_or(1.0, raised)
 }

@@ -18,15 +18,17 @@ pub mod customers;
 pub mod dimension;
 mod estimate;
 #[doc(hidden)]
+pub mod facts;
+#[doc(hidden)]
 pub mod first_days;
 mod folder;
 #[doc(hidden)]
 pub mod grid;
 mod inference;
-mod locale;
+#[doc(hidden)]
+pub mod legacy;
 mod manifest;
 mod marker;
-mod markings;
 mod method;
 mod metrics;
 mod missing;
@@ -47,20 +49,20 @@ mod selection;
 pub mod share_guard;
 mod shares;
 mod sheet;
+#[doc(hidden)]
+pub mod uncertainty;
 mod view;
 mod web_method;
 mod weighted;
 mod word;
-#[doc(hidden)]
-pub mod zone_masts;
 
 pub use estimate::{Estimate, Ratio};
+#[doc(hidden)]
+pub use facts::{clock_note, locale_entries};
 pub use folder::Publication;
 #[doc(hidden)]
 pub use folder::REPORT_SCRIPT;
 pub use inference::{Calibration, Density, Inference};
-#[doc(hidden)]
-pub use locale::{clock_note, locale_entries};
 pub use manifest::{
     Absent, LeastError, Manifest, MarginalRecord, QuantilesRecord, QuestionRecord, Read,
     SeriesRecord, SumRecord, WeightsRecord,

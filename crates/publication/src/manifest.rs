@@ -20,11 +20,6 @@ use crate::sheet::Sheet;
 use crate::view::{Filter, Measure, View};
 
 const NAME: &str = "manifest.json";
-/// The key in `codes_hash` with what the model of stays had learned of the network, as JSON.
-pub(crate) const LEARNED: &str = "learned_of_network";
-
-/// The key of `codes_hash` with the ρ and δ of the round that a partner's release is cut from.
-const ROUND: &str = "round";
 
 /// A sentence names up to 12 places, and otherwise gives their number; the manifest lists all of them.
 const NAMED: usize = 12;
@@ -325,33 +320,13 @@ impl Manifest {
     /// The ρ and δ that its figures cost each person: those of its series or its round, if it has one.
     #[must_use]
     pub fn cost(&self) -> [&str; 2] {
-        if let Some((rho, delta)) = self.codes_hash.get(ROUND).and_then(|cost| cost.split_once(' '))
-        {
-            return [rho, delta];
+        if let Some(cost) = self.facts().round_cost() {
+            return cost;
         }
         self.series
             .as_ref()
             .map_or([&self.rho, &self.delta], |it| [&it.rho, &it.delta])
             .map(String::as_str)
-    }
-
-    /// Keeps its cost as that of a round, before `rho` and `delta` become one member's charge.
-    #[doc(hidden)]
-    pub fn record_round(&mut self) {
-        self.codes_hash.insert(ROUND.to_owned(), format!("{} {}", self.rho, self.delta));
-    }
-
-    /// What the model of stays had learned when it was counted, as JSON; none for the prior.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn learned_of_network(&self) -> Option<&str> {
-        self.codes_hash.get(LEARNED).map(String::as_str)
-    }
-
-    /// Notes [`Self::learned_of_network`].
-    #[doc(hidden)]
-    pub fn record_learned_of_network(&mut self, json: String) {
-        self.codes_hash.insert(LEARNED.to_owned(), json);
     }
 
     /// The versions of the method in an earlier release and in this one, if they differ: their figures are then no trend.

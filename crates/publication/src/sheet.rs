@@ -112,15 +112,20 @@ impl Sheet {
     #[must_use]
     pub fn range(&self, row: &Row, measure: Option<Measure>) -> [Option<i64>; 2] {
         let sum = |own| *row.sums.get(self.measures.iter().position(|it| *it == own)?)?;
-        let bin = |own: Dimension| {
-            let label = row.labels.get(self.keys.iter().position(|it| *it == own)?)?;
-            Some(label.as_str()).filter(|it| *it != ALL)
+        let (Some(allowance), Some(figure)) = (self.allowance, measure.map_or(row.people, sum))
+        else {
+            return [None; 2];
         };
-        let known = self.allowance.zip(measure.map_or(row.people, sum));
-        known.map_or([None; 2], |(allowance, figure)| {
-            let [low, high] = allowance.range(figure, measure, &bin);
-            [low, high.map(|high| high + allowance.silent_crowd(self, row).unwrap_or_default())]
-        })
+        let people = row.people.unwrap_or(figure);
+        let [low, high] =
+            allowance.range_in_cell(figure, people, measure, &|key| self.label(row, key));
+        [low, high.map(|high| high + allowance.silent_crowd(self, row).unwrap_or_default())]
+    }
+
+    /// The label of a row in a key, if its table has that key.
+    pub(crate) fn label<'row>(&self, row: &'row Row, key: Dimension) -> Option<&'row str> {
+        let label = row.labels.get(self.keys.iter().position(|other| *other == key)?)?;
+        Some(label.as_str()).filter(|label| *label != ALL)
     }
 
     fn ranged(&self) -> impl Iterator<Item = Option<Measure>> {

@@ -1,21 +1,16 @@
 //! How the visits of a release were found: by which list and rule, and in what kind of log.
 //!
-//! All of it follows from public lists and mappings, and nothing from rows. A manifest has it beside the digests of its
-//! code lists, in `codes_hash`. Measurements: docs/audience-accuracy.md.
+//! All of it follows from public lists and mappings, and nothing from rows. It is one of the [facts](crate::facts) of a release.
+//! Measurements: docs/audience-accuracy.md.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::num::NonZeroU32;
 
 use serde::{Deserialize, Serialize};
 
+use crate::facts::Fact;
 use crate::manifest::Manifest;
-use crate::markings::MARKINGS;
 use crate::range::{Allowance, WebError};
-
-const VERSION: &str = "site_list_version";
-const DIGEST: &str = "site_list";
-const RULE: &str = "visit_rule";
-const LACKS: &str = "log_lacks";
 
 /// Which records make visits; the least accurate rule comes last.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -30,7 +25,7 @@ pub enum VisitRule {
 }
 
 impl VisitRule {
-    const ALL: [Self; 3] = [Self::Exact, Self::Bursts, Self::EveryRecord];
+    pub(crate) const ALL: [Self; 3] = [Self::Exact, Self::Bursts, Self::EveryRecord];
 
     /// Its name in manifests.
     #[must_use]
@@ -62,7 +57,7 @@ impl LogLack {
     pub const ALL: [Self; 4] =
         [Self::Bytes, Self::Seconds, Self::Durations, Self::PeopleWithoutConsent];
 
-    const fn name(self) -> &'static str {
+    pub(crate) const fn name(self) -> &'static str {
         match self {
             Self::Bytes => "bytes",
             Self::Seconds => "seconds",
@@ -105,27 +100,12 @@ impl WebMethod {
     /// That of a release; none if it has no web figures, or an earlier program made it.
     #[must_use]
     pub fn of(manifest: &Manifest) -> Option<Self> {
-        let named = &manifest.codes_hash;
-        let (rule, lacks) = (named.get(RULE)?, named.get(LACKS).map_or("", String::as_str));
-        let is_lacking = |lack: &LogLack| lacks.split(' ').any(|name| name == lack.name());
-        Some(Self {
-            version: named.get(VERSION)?.parse().ok()?,
-            digest: named.get(DIGEST)?.clone(),
-            rule: VisitRule::ALL.into_iter().find(|known| known.name() == rule)?,
-            lacks: LogLack::ALL.into_iter().filter(is_lacking).collect(),
-        })
+        manifest.facts().web_method()
     }
 
     /// Names it in the manifest of a new release.
     pub fn record_in(&self, manifest: &mut Manifest) {
-        let lacks: Vec<&str> = self.lacks.iter().map(|lack| lack.name()).collect();
-        let entries = [
-            (VERSION, self.version.to_string()),
-            (DIGEST, self.digest.clone()),
-            (RULE, self.rule.name().to_owned()),
-            (LACKS, lacks.join(" ")),
-        ];
-        manifest.codes_hash.extend(entries.map(|(key, value)| (key.to_owned(), value)));
+        manifest.record(Fact::WebMethod(self));
         // Place by web keeps the version of the method for stays.
         if self.rule == VisitRule::Bursts && manifest.inference.is_none() {
             manifest.method = NonZeroU32::MIN.saturating_add(1);
@@ -151,7 +131,7 @@ impl WebMethod {
 
 impl WebError {
     /// Below lie the false visitors, 1 − precision. Above lie the missed ones, 1 / recall − 1.
-    fn of(method: &WebMethod) -> Self {
+    pub(crate) fn of(method: &WebMethod) -> Self {
         let lacks = |what| method.lacks.contains(&what);
         let (below, above) = match method.rule {
             VisitRule::Exact => (0.0, 0.0),
@@ -172,39 +152,15 @@ impl Allowance {
     #[must_use]
     pub fn of_release(manifest: &Manifest) -> Option<Self> {
         let of_stays = Self::of_stays(manifest);
-        let of_web =
-            WebMethod::of(manifest).map(|method| Self::of_web(WebError::of(&method), of_stays));
+        let of_web = WebMethod::of(manifest)
+            .map(|method| Self::of_web(WebError::of(&method), of_stays.as_ref()));
         let mut allowance = of_web.or(of_stays)?;
-        allowance.has_night_homes = manifest.days_of_night_homes().is_some();
+        allowance.has_night_homes = manifest.facts().days_of_night_homes().is_some();
         Some(allowance)
     }
 }
 
 impl Manifest {
-    /// The digests of its code lists, without the entries that name the method.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn code_lists(&self) -> BTreeMap<String, String> {
-        let mut lists = self.codes_hash.clone();
-        lists.retain(|key, _| {
-            ![
-                VERSION,
-                DIGEST,
-                RULE,
-                LACKS,
-                MARKINGS,
-                crate::customers::NIGHTS,
-                crate::manifest::LEARNED,
-                crate::zone_masts::PLACES,
-            ]
-            .contains(&key.as_str())
-                && !key.starts_with(crate::locale::PREFIX)
-                && !key.starts_with(crate::first_days::PREFIX)
-                && !key.starts_with(crate::zone_masts::PREFIX)
-        });
-        lists
-    }
-
     /// The version of its list of sites. Earlier programs had only one.
     #[doc(hidden)]
     #[must_use]

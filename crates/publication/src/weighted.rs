@@ -12,6 +12,7 @@ use crate::manifest::{Manifest, Read, changed};
 use crate::marker::HIDDEN;
 use crate::missing::MISSING;
 use crate::sheet::{Row, Sheet};
+use crate::uncertainty::{Z95, sampling_deviation};
 use crate::view::Measure;
 use crate::word::{Word, Words};
 
@@ -264,6 +265,10 @@ impl WeightedRow {
         };
         let range = |(measure, figure): (Option<Measure>, Option<Estimate>)| {
             let Some(figure) = figure else { return [None; 2] };
+            let modelled = modelled_range((sheet, row), times(figure), measure, weight, error);
+            if let Some(range) = modelled {
+                return range;
+            }
             let [lo, hi] = sheet
                 .allowance
                 .map_or([Some(figure.lo), Some(figure.hi)], |_| sheet.range(row, measure));
@@ -279,9 +284,32 @@ impl WeightedRow {
             people: Some(Estimate { lo: people.lo.max(floor), ..people }),
             sums: row.sums.iter().map(|it| it.map(times).map(Estimate::of_sum)).collect(),
             by,
-            weight: Some([(weight * 1e3).round() / 1e3, (error * 1e2).ceil() / 1e2]),
+            weight: Some([(weight * 1e3).round() / 1e3, as_published(error)]),
         }
     }
+}
+
+/// The share by which a weight may be off, rounded up to hundredths.
+fn as_published(error: f64) -> f64 {
+    (error * 1e2).ceil() / 1e2
+}
+
+/// The estimator's range of a figure of `adults`; none if the release has no model of errors.
+fn modelled_range(
+    (sheet, row): (&Sheet, &Row),
+    adults: Estimate,
+    measure: Option<Measure>,
+    weight: f64,
+    error: f64,
+) -> Option<[Option<i64>; 2]> {
+    let (allowance, people) = (sheet.allowance?, row.people?);
+    let customers = Ratio::from(people).value;
+    let of_weight = (as_published(error) / Z95).hypot(sampling_deviation(customers, weight));
+    let [low, high] =
+        allowance.modelled(adults, customers, of_weight, measure, &|key| sheet.label(row, key))?;
+    let crowd =
+        Estimate { value: allowance.silent_crowd(sheet, row).unwrap_or_default(), ..people };
+    Some([low, high.map(|high| high + scaled(crowd, weight, 0.0).value)])
 }
 
 /// A figure times a weight that may be off by a share of itself.

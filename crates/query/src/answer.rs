@@ -34,6 +34,7 @@ use crate::schema::bins::{array, value};
 use crate::schema::view;
 
 /// The rows of an aggregate, as the answers of its questions come in.
+#[expect(clippy::struct_excessive_bools, reason = "each is a fact of its own")]
 pub struct Rows {
     schema: SchemaRef,
     columns: Vec<Vec<ScalarValue>>,
@@ -433,10 +434,10 @@ impl<'cell> Cell<'cell> {
     /// Replaces its intervals by ranges; a lower bound gets the upper end [`OPEN`].
     fn widen(&mut self, allowance: Allowance, bins: &Bins<'_>) {
         let bin = |it: Dimension| bins.get(&it).copied().filter(|it| *it != ALL);
-        let sums = self.sums.iter_mut().zip(&self.sheet.measures);
+        let (people, sums) = (self.people, self.sums.iter_mut().zip(&self.sheet.measures));
         let sums = sums.filter_map(|(figure, measure)| Some((figure.as_mut()?, Some(*measure))));
         for (figure, measure) in sums.chain([(&mut self.people, None)]) {
-            let [lo, hi] = allowance.range(*figure, measure, &bin);
+            let [lo, hi] = allowance.range_in_cell(*figure, people, measure, &bin);
             (figure.lo, figure.hi) = (lo.unwrap_or_default(), hi.unwrap_or(OPEN));
         }
     }

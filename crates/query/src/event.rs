@@ -4,7 +4,7 @@
 
 mod authority;
 mod counts;
-mod format_7;
+mod legacy;
 mod like_counts;
 mod purchase;
 mod report;

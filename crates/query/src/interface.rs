@@ -34,7 +34,8 @@ pub use crate::answer::notices::Notices;
 pub use crate::plan::catalog::FreeCatalog;
 #[doc(hidden)]
 pub use crate::released::{
-    Estimated, FreeTable, PeriodSources, Readable, Slice, TableMonth, estimates_named_in, measures,
+    Estimated, FreeTable, PeriodSources, Readable, Slice, StoredCounts, TableMonth,
+    estimates_named_in, measures,
 };
 #[doc(hidden)]
 pub use crate::schema::table_description::ESTIMATES;

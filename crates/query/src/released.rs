@@ -18,6 +18,7 @@ mod levels;
 mod newest;
 mod outlook;
 mod part;
+mod stored_counts;
 mod table;
 mod twin;
 
@@ -49,6 +50,7 @@ pub use self::free_table::{FreeTable, PeriodSources, Slice, TableMonth};
 pub use self::newest::counts_its_whole_view;
 pub use self::outlook::{Outlook, Prospect, outlook};
 use self::part::{Part, PartsByProduct, share_days};
+pub use self::stored_counts::StoredCounts;
 pub use self::table::{Table, Wanted};
 pub use self::twin::TwinTable;
 use crate::error::Result;
@@ -536,6 +538,7 @@ impl Released {
         (&self.places, self.coarse, &self.closed) == (&other.places, other.coarse, &other.closed)
             && self.published.iter().filter(is_open).eq(other.published.iter().filter(is_open))
             && Arc::ptr_eq(&self.names, &other.names)
+            && self.facts.calibration == other.facts.calibration
     }
 
     fn parts(&self, releases: &[Listed]) -> Result<Vec<Part>> {

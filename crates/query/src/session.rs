@@ -10,7 +10,7 @@ mod accuracy;
 pub(crate) mod answer_text;
 mod coarser;
 mod estimates;
-mod format_3;
+mod legacy;
 mod markings;
 pub(crate) mod planner;
 mod quote;

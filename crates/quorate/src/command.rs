@@ -8,6 +8,7 @@ pub mod check;
 pub mod cluster;
 pub mod config;
 mod country;
+pub mod counts;
 pub mod custody;
 pub mod days;
 pub mod decide;

@@ -22,7 +22,7 @@ const GROUPS: [(&str, &[&str]); 9] = [
         &["status", "config", "doctor", "backup", "restore", "upgrade", "keys", "purge"],
     ),
     ("Engineers: use several machines", &["cluster", "scheduler", "worker"]),
-    ("Analysts", &["estimate", "query", "event", "zones"]),
+    ("Analysts", &["estimate", "query", "event", "zones", "counts"]),
     (
         "Data protection officers",
         &[

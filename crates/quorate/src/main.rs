@@ -92,6 +92,9 @@ enum Command {
     Query(command::query::Query),
     /// Estimate a measure from the published figures, with its range; free.
     Estimate(command::estimate::Estimate),
+    /// Load independent counts, such as door counters, and compare the estimates with them.
+    #[command(subcommand)]
+    Counts(command::counts::Counts),
     /// Estimate an event's attendance, build-up, origins and ages; charged as questions.
     Event(command::event::Event),
     /// Serve the portal, and partners' queries over PostgreSQL, Flight SQL and HTTP.
@@ -282,6 +285,7 @@ fn run(command: Command, folder: &Path, output: &Output) -> ExitCode {
         Command::Days(days) => days.run(folder, output),
         Command::Sensitive(sensitive) => sensitive.run(folder, output),
         Command::Exclusions(exclusions) => exclusions.run(folder, output),
+        Command::Counts(counts) => counts.run(folder, output),
         Command::Sites(sites) => sites.run(folder, output),
         Command::Zones(zones) => zones.run(folder, output),
         Command::Quarantine(quarantine) => match quarantine.run(folder, output) {

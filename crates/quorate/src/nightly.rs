@@ -135,6 +135,11 @@ impl<'own> Night<'own> {
             Ok(run) => {
                 self.release(run, &loads);
                 self.receipts(run);
+                if self.mode == Mode::Act {
+                    self.step("counts", |_| {
+                        query::StoredCounts::of(instance).compare_again(run).map(|_| None)
+                    });
+                }
                 self.mirror(run);
             }
             Err(cause) => self.step("release", |_| Err(cause.clone())),

@@ -134,7 +134,7 @@ pub(crate) fn page_of(
             .chain(
                 manifests
                     .iter()
-                    .find_map(|manifest| manifest.clock_to_name())
+                    .find_map(|manifest| manifest.facts().clock_to_name())
                     .map(publication::clock_note),
             )
             .chain(outages)

@@ -26,7 +26,7 @@ impl Weigher {
             sectors: zone.members().collect(),
             groups: zone.groups.clone(),
         });
-        let inherits_mixes = super::corrections::version_of(manifest).is_some();
+        let inherits_mixes = manifest.facts().corrections().is_some();
         let census = weights::Census {
             hash: census.hash.clone(),
             zones: zones.collect(),

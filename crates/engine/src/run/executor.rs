@@ -20,7 +20,10 @@ use ledger::{ChargeError, ChargeRequest, History, Ledger, Rules, Subject};
 use pages::report::ScriptApart;
 use privacy::{Accountant, Budget, Entropy, Overspent, Spending, Strata};
 use publication::baselines::BaselineDays;
+use publication::facts::{CORRECTIONS_VERSION, Fact};
 use publication::grid::{Grid, LabelFilter};
+use publication::legacy::FIRST_CORRECTIONS_WITH_ZONES;
+use publication::uncertainty::ErrorModel;
 use publication::{
     Manifest, Metrics, Missing, Period, PlaceErrors, Publication, Sheet, View, Weighted,
 };
@@ -34,7 +37,7 @@ use super::weighers::Weighers;
 use super::weights::Lack;
 use super::{Outcome, look_back, series};
 use crate::publish;
-use crate::publish::{Files, Weigher, corrections, recover};
+use crate::publish::{Files, Weigher, recover};
 use error::{Error, Result, io_error};
 use measurement::count::{STOPPED, Sealed, Stage};
 use measurement::release::{
@@ -196,6 +199,10 @@ impl Executor<'_> {
         let id = format!("{}-{}-{}", released.plan.subject, released.plan.period, released.charge);
         let mut manifest = publish::manifest(&released, &id, self.code_hash, &now)?;
         self.record_methods(corrected_by, &mut manifest);
+        let is_of_instants = released.plan.view == View::Present && growth.is_none();
+        if is_of_instants && corrected_by == Some(CORRECTIONS_VERSION) {
+            publication::first_days::record_month(&mut manifest);
+        }
         let (sheet, grid) = self.tabulate(&released, growth, repeats, &mut manifest);
         let mut publication =
             Publication { path: folder.join(&id), manifest, sheet, metrics: Metrics::default() };
@@ -286,32 +293,33 @@ impl Executor<'_> {
     }
 
     /// The version of the corrections for what a plan publishes. An answer that is extended or topped up keeps its
-    /// own, so that its people keep their weighted figure. Among releases, only those of stays have corrected counts,
-    /// and that of the residents says how the weights that rest on it are made.
+    /// own, so that its people keep their weighted figure.
     pub(super) fn corrections_of(&self, plan: &PrivatePlan) -> Result<Option<u32>> {
         if let Some(earlier) = &plan.extends {
-            return Ok(corrections::version_of(&earlier.manifest));
+            return Ok(earlier.manifest.facts().corrections());
         }
         if let Some(top_up) = &plan.tops_up {
             let folder = self.releases.join(&top_up.answer);
             let earlier = Manifest::read(&|path| self.disk.read(path), &folder, None)?;
-            return Ok(corrections::version_of(&earlier));
+            return Ok(earlier.facts().corrections());
         }
-        Ok((plan.is_question() || plan.view.is_of_stays() || plan.properties().is_base_of_weights)
-            .then_some(corrections::VERSION))
+        Ok(Some(CORRECTIONS_VERSION))
     }
 
-    /// Notes in `codes_hash` what decides the figures besides the code lists.
+    /// Records what decides the figures besides the code lists.
     pub(super) fn record_methods(&self, corrected_by: Option<u32>, manifest: &mut Manifest) {
         self.web.as_ref().inspect(|method| method.record_in(manifest));
-        manifest.record_markings(self.markings);
-        manifest.codes_hash.extend(self.locale.clone());
-        self.days_of_night_homes.inspect(|days| manifest.record_night_homes(*days));
-        corrections::record(corrected_by, manifest);
-        // An answer that extends one of an earlier program keeps the corrections that it had.
-        if corrected_by == Some(corrections::VERSION) {
-            publication::zone_masts::record(manifest, &self.masts.zones);
-            publication::zone_masts::record_places(manifest, &self.masts.places);
+        manifest.record(Fact::Markings(self.markings));
+        manifest.record(Fact::Locale(&self.locale));
+        self.days_of_night_homes.inspect(|days| manifest.record(Fact::NightHomes(*days)));
+        corrected_by.inspect(|version| manifest.record(Fact::Corrections(*version)));
+        // An answer that extends one of an earlier program keeps the ranges that it had.
+        if corrected_by == Some(CORRECTIONS_VERSION) {
+            manifest.record(Fact::ErrorModel(&ErrorModel::BUILT_IN));
+            manifest.record(Fact::MastsOfPlaces(&self.masts.places));
+        }
+        if corrected_by >= Some(FIRST_CORRECTIONS_WITH_ZONES) {
+            manifest.record(Fact::MastsOfZones(&self.masts.zones));
         }
     }
 

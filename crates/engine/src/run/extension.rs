@@ -118,7 +118,7 @@ fn has_the_groups(answer: &Manifest, plan: &PrivatePlan) -> bool {
         && !answer.unanswered
         && answer.floor == plan.floor.people()
         && answer.marginals.iter().map(|it| &it.name).eq(plan.marginals().map(|it| &it.1.name))
-        && publish::corrections::code_lists(answer) == plan.codes_hash()
+        && answer.facts().code_lists() == plan.codes_hash()
 }
 
 /// Whether an answer about the same groups has the price of `plan` in each table.

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use error::Result;
 use planning::plan::PrivatePlan;
 use publication::dimension::Dimension;
-use publication::zone_masts::ZoneMasts;
+use publication::facts::MastCounts;
 use reference::{Geography, Level, Network, OwnZone};
 use vault::Snapshot;
 
@@ -13,9 +13,9 @@ use vault::Snapshot;
 #[derive(Default)]
 pub(super) struct Masts {
     /// The own zones that a plan names.
-    pub zones: ZoneMasts,
+    pub zones: MastCounts,
     /// The districts and authorities that have any.
-    pub places: ZoneMasts,
+    pub places: MastCounts,
 }
 
 /// Those of a plan; empty if it counts no stays.
@@ -51,8 +51,8 @@ fn masts_of_sectors(network: &Network) -> BTreeMap<usize, f64> {
     masts
 }
 
-fn masts_of_places(of_sectors: &BTreeMap<usize, f64>, geography: &Geography) -> ZoneMasts {
-    let mut places = ZoneMasts::new();
+fn masts_of_places(of_sectors: &BTreeMap<usize, f64>, geography: &Geography) -> MastCounts {
+    let mut places = MastCounts::new();
     for (sector, masts) in of_sectors {
         for level in [Level::District, Level::Lad] {
             let number = geography.number(*sector, level);

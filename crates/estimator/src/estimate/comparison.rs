@@ -37,6 +37,8 @@ pub enum Break {
     OtherDays,
     /// One side is not published, or not whole.
     OneHidden,
+    /// The range would allow both a fall and a rise to many times the figure.
+    TooUncertain,
 }
 
 /// How much more an estimate is than the other side.
@@ -47,7 +49,7 @@ pub struct Change {
     pub percent: Figure,
     /// In the unit of the measure.
     pub difference: Figure,
-    /// How many dates were compared, where dates were.
+    /// How many dates were compared, wherever it is not the plain ratio of the two periods' figures.
     pub days: Option<usize>,
     /// This side over the other.
     #[serde(skip)]
@@ -66,6 +68,7 @@ impl Break {
             Self::OtherCoverage => "other_coverage",
             Self::OtherDays => "other_days",
             Self::OneHidden => "one_hidden",
+            Self::TooUncertain => "too_uncertain",
         }
     }
 

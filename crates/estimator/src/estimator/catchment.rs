@@ -1,8 +1,8 @@
 //! Where the visitors of a place live, as shares of them all.
 //!
-//! Brief visits from nearby are missed most often. So a home weighs a power of its nearness. If half of all visitors are
-//! not seen, a home 2 km away weighs 5^0.25 = 1.5 times as much as one at 10 km. Visitors of the districts next door are
-//! taken out (`next_door`), and those from beyond the geography belong to the whole (`outsiders`).
+//! Brief visits from nearby are missed most often, so the ranges allow a home to weigh a power of its nearness. They also
+//! allow for visitors of the districts next door (`next_door`). Those from beyond the geography belong to the whole
+//! (`outsiders`). Releases of earlier methods have the likeliest part of both in their values.
 
 mod next_door;
 mod outsiders;
@@ -19,6 +19,7 @@ use self::next_door::NextDoor;
 use self::outsiders::Outsiders;
 use super::ratios::{Rest, unguarded_percentages};
 use super::{Estimator, Layout};
+use crate::correction::Correction;
 use crate::estimate::{Estimate, State, Support};
 use crate::float;
 use crate::measure::{PEOPLE, Unit, VISITORS};
@@ -61,6 +62,7 @@ pub(super) struct Homes<'model> {
     next_door: Option<NextDoor<'model>>,
     outsiders: Outsiders,
     chosen: &'model Chosen,
+    is_legacy: bool,
 }
 
 /// The percentages of one place's homes, before the floor is applied to what each leaves.
@@ -213,6 +215,7 @@ impl<'model> Homes<'model> {
             next_door: NextDoor::read(estimator, layout, of_places)?,
             outsiders: Outsiders::read(estimator, layout, &request)?,
             chosen: &estimator.model.chosen,
+            is_legacy: publication::legacy::is_legacy(layout.release),
         })
     }
 
@@ -289,16 +292,17 @@ impl<'model> Homes<'model> {
         })
     }
 
-    /// Raises the visitors of near homes, and lowers those who were probably next door.
+    /// Allows for more visitors of near homes, and for fewer who were truly next door.
     fn correct(&self, place: &str, homes: &mut [Estimate], nearness: impl Iterator<Item = f64>) {
         let (seen, estimated) = homes.iter().fold((0.0, 0.0), |(seen, estimated), home| {
             (seen + home.support.number, estimated + home.value().unwrap_or_default())
         });
         let power = self.chosen.tilt * (1.0 - seen / estimated).max(0.0);
-        let power = Quantity::exact(power).with_error(
+        let in_value = if self.is_legacy { 1.0 } else { 0.0 };
+        let power = Quantity::exact(in_value * power).with_error(
             Source::named("tilt"),
-            power,
-            (self.chosen.tilt_at_most - 1.0) * power,
+            in_value * power,
+            (self.chosen.tilt_at_most - in_value) * power,
         );
         let next_door =
             self.next_door.as_ref().map(|next_door| next_door.ratios(place)).unwrap_or_default();
@@ -309,15 +313,16 @@ impl<'model> Homes<'model> {
                 misplaced.min(0.5).min(1.0 - home.support.floor / home.support.customers).max(0.0);
             // Where a border runs through a high street, three times as many are misplaced; along a river, none.
             let source = Source::named("misplaced").of(place).of(&home.labels[0]);
-            let kept = Quantity::exact(1.0 - misplaced).with_error(
+            let kept = Quantity::exact(1.0 - in_value * misplaced).with_error(
                 source,
-                (2.0 * misplaced).min(0.9 - misplaced),
-                misplaced,
+                ((3.0 - in_value) * misplaced).min(0.9 - in_value * misplaced),
+                in_value * misplaced,
             );
             home.quantity = home.published().map(|people| {
                 people
                     .combine(&power, |people, power| people * nearness.powf(power))
                     .combine(&kept, |people, kept| people * kept)
+                    .corrected_from(people.value(), Correction::EarlierMethod)
             });
         }
     }

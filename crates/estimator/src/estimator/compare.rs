@@ -1,7 +1,7 @@
 //! How an estimate differs from that of another period or place, or why that cannot be said.
 //!
 //! What the method misses on both sides cancels, since both have its source. Two releases are first read on one basis
-//! (`basis`, `Model::on_basis`). Then `calendar` puts both on the same days of the week, and `spill` allows for a crowd next door.
+//! (`basis`, `model::inferred`). Then `calendar` puts both on the same days of the week, and `spill` allows for a crowd next door.
 
 mod basis;
 mod calendar;
@@ -42,7 +42,15 @@ impl Pair {
 /// Those of each estimate, by its labels.
 type Pairs = HashMap<Vec<String>, Pair>;
 
+/// The most times by which the ends of an unclear change may differ.
+const ENDS_APART_MAX: f64 = 10.0;
+
 impl Change {
+    fn says_nothing(&self) -> bool {
+        let [low, high] = self.ratio.range();
+        !self.is_clear() && high > ENDS_APART_MAX * low
+    }
+
     /// `size` is the figure that is shown for this side, which the pair may have on another basis.
     fn new(size: f64, pair: &Pair, unit: Unit) -> Self {
         let (ratio, days) = (pair.now.over(&pair.before), pair.days);
@@ -119,9 +127,11 @@ impl<'published> Estimator<'published> {
                 Some(Change::new(size.value(), pair, estimate.unit))
             };
             estimate.comparison = Some(match &pairs {
-                Ok(pairs) => {
-                    change(pairs).map_or(Comparison::Break(Break::OneHidden), Comparison::Change)
-                }
+                Ok(pairs) => match change(pairs) {
+                    None => Comparison::Break(Break::OneHidden),
+                    Some(change) if change.says_nothing() => Comparison::Break(Break::TooUncertain),
+                    Some(change) => Comparison::Change(change),
+                },
                 Err(obstacle) => Comparison::Break(*obstacle),
             });
         }
@@ -246,4 +256,23 @@ fn paired(
         Some((estimate.labels.clone(), pair))
     };
     now.estimates.iter().filter_map(pair).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_change_that_may_be_a_fall_or_a_manifold_rise_says_nothing() {
+        let says_nothing = |now: f64, lowest_before: f64| {
+            let before =
+                Quantity::exact(100.0).with_error(Source::noise(), 100.0 - lowest_before, 80.0);
+            let pair = Pair { before, now: Quantity::exact(now), days: None, is_whole: true };
+            Change::new(now, &pair, Unit::Count).says_nothing()
+        };
+        assert_eq!(
+            [says_nothing(150.0, 2.0), says_nothing(150.0, 50.0), says_nothing(900.0, 2.0)],
+            [true, false, false]
+        );
+    }
 }

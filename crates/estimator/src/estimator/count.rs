@@ -112,6 +112,7 @@ impl<'published> Estimator<'published> {
             let mut cells = self.read(layout, &filters, request.measure.unit)?;
             releases.extend(self.add_silent_crowds(request, layout, &mut cells)?);
             self.add_residents_without_age(layout, &mut cells);
+            releases.extend(self.scale_to_segments(request, layout, &mut cells)?);
             return Ok(cells);
         };
         // The parts of a place's visitors depend on each other, so all are read.
@@ -149,11 +150,10 @@ impl<'published> Estimator<'published> {
         if compared_with.is_some() {
             self.separate_noise_of_weights(layout, &selection, &mut cells)?;
         }
-        let origin = Origin {
-            compared_with: compared_with.map(|basis| basis.density),
-            ..Origin::new(layout.release, layout.table.name(), layout.keys(), column)
-        };
-        crate::daytime::note_gains(&origin, &*layout.table, &mut cells)?;
+        let mut origin = Origin::new(layout.release, layout.table.name(), layout.keys(), column);
+        origin.compared_with = compared_with.map(|basis| basis.density);
+        origin.calibration = self.published.calibration();
+        crate::legacy::daytime::note_gains(&origin, &*layout.table, &mut cells)?;
         let days = layout
             .release
             .days()
@@ -320,7 +320,7 @@ fn add_up(
 /// None if they outnumber the `published` ones, which leaves a sum without an upper end in any case.
 fn hidden_pairs(request: &Request, layout: &Layout<'_>, published: usize) -> Option<Vec<Estimate>> {
     let (record, most_customers) = (layout.record()?, small_at_most(layout)?);
-    if layout.basis == Basis::Adults && crate::unserved::has_any(layout.release) {
+    if layout.basis == Basis::Adults && layout.release.facts().unserved_districts().is_some() {
         return None;
     }
     let hidden =

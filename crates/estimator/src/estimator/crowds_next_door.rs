@@ -16,7 +16,9 @@ use jiff::civil::Date;
 use publication::Ratio;
 use publication::dimension::Dimension;
 
+use super::neighbours::Neighbour;
 use super::{Estimator, Layout};
+use crate::correction::Correction;
 use crate::estimate::Estimate;
 use crate::float;
 use crate::model::Chosen;
@@ -87,6 +89,19 @@ impl Estimator<'_> {
                 continue;
             };
             let turnout_of = |code: &str| known.get(code)?.get(&date).copied();
+            let source = Source::named("crowd next door").of(&labels[0]).of(&labels[1]);
+            let is_unseen = |neighbour: &Neighbour<'_>| {
+                known.get(neighbour.code).is_none_or(BTreeMap::is_empty)
+            };
+            if !self.published.sees_all_places() && neighbours[&labels[0]].iter().any(is_unseen) {
+                let may_be_spilt =
+                    share_that_may_be_spilt(turnout_of(&labels[0]), &self.model.chosen);
+                *quantity = quantity.clone().with_error(
+                    source.of("unseen"),
+                    may_be_spilt * quantity.value(),
+                    0.0,
+                );
+            }
             let Some(turnout) = turnout_of(&labels[0]) else { continue };
             let next_door: Vec<NextDoor> = neighbours[&labels[0]]
                 .iter()
@@ -100,13 +115,13 @@ impl Estimator<'_> {
             let spilt = spilt(turnout, &next_door, &self.model.chosen) / turnout.people;
             let spilt = spilt.min(1.0 - support.floor / support.customers);
             if spilt > SPILT_MIN {
-                let source = Source::named("crowd next door").of(&labels[0]).of(&labels[1]);
                 let kept = Quantity::exact(1.0 - spilt).with_error(
                     source,
                     self.model.chosen.ordinary_day * (1.0 - spilt),
                     spilt,
                 );
-                *quantity = quantity.combine(&kept, |people, kept| people * kept);
+                let lowered = quantity.combine(&kept, |people, kept| people * kept);
+                *quantity = lowered.corrected_from(quantity.value(), Correction::CrowdNextDoor);
             }
         }
         Ok(())
@@ -192,6 +207,11 @@ impl Estimator<'_> {
         }
         turnouts
     }
+}
+
+/// For a reader who may not see the districts next door: all of a turnout above its usual people may belong there.
+fn share_that_may_be_spilt(turnout: Option<Turnout>, chosen: &Chosen) -> f64 {
+    turnout.map_or(chosen.unseen_spill, |turnout| (turnout.excess() / turnout.people).max(0.0))
 }
 
 /// The people of a turnout who were truly next door.

@@ -14,7 +14,7 @@ use crate::{Answer, Basis, Estimate, Request, State, When};
 
 impl<'published> Estimator<'published> {
     pub(super) fn rates(&self, request: &Request) -> Result<Option<Answer<'published>>> {
-        let Some(mut answer) = self.fullest_count(&request.without(|_| false))? else {
+        let Some(mut answer) = self.consistent_count(&request.without(|_| false))? else {
             return Ok(None);
         };
         let Some(place) = request.key_of_residents() else { return Ok(None) };

@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use error::Result;
 use publication::dimension::Dimension;
 
-use super::Estimator;
+use super::{Estimator, Layout};
 use crate::estimate::{Answer, Estimate, State, Support, bound_small_parts};
 use crate::float;
 use crate::measure::{Quotient, Unit};
@@ -57,15 +57,13 @@ impl<'published> Estimator<'published> {
         let Some(mut answer) = self.count(&request.without(|_| false), None)? else {
             return Ok(None);
         };
-        let Some(subjects) =
-            self.beside(&mut answer, request.without(Dimension::partitions_people), None)?
-        else {
+        let Some(subjects) = self.all_groups_together(&mut answer, request)? else {
             return Ok(None);
         };
         for base in request.measure.counted().index_bases {
             let of_groups = request.without(|key| !key.partitions_people()).of(base);
             let groups = self.beside(&mut answer, of_groups.clone(), None)?;
-            let everybody = self.beside(&mut answer, of_groups.without(|_| true), None)?;
+            let everybody = self.all_groups_together(&mut answer, &of_groups)?;
             let Some((groups, everybody)) = groups.zip(everybody) else { continue };
             let Some(everybody) = everybody.estimates.values().next() else { continue };
             let reach = groups.apply(&answer, Unit::Percent, Estimate::percent_of);
@@ -85,6 +83,44 @@ impl<'published> Estimator<'published> {
             return Ok(Some(answer));
         }
         Ok(None)
+    }
+
+    /// The wholes of a request's groups. Each is the sum of the groups in their own table, so that their shares add up
+    /// and their indexes average 100. Where that sum lacks parts, it is the published total.
+    fn all_groups_together(
+        &self,
+        answer: &mut Answer<'published>,
+        of_groups: &Request,
+    ) -> Result<Option<Divisors>> {
+        let mut of_groups = of_groups.without(|_| false);
+        if !matches!(of_groups.when, When::Days(_)) {
+            of_groups.when = When::Month(answer.releases[0].period.parse()?);
+        }
+        of_groups.basis = answer.basis;
+        let of_wholes = of_groups.without(Dimension::partitions_people);
+        let Some(mut wholes) = self.beside(answer, of_wholes.clone(), None)? else {
+            return Ok(None);
+        };
+        let mut layouts = self.layouts_beside(answer, &of_groups)?;
+        layouts.retain(|layout| self.keys_added_for(&of_wholes, layout).is_some());
+        let sums = self.count_in(&of_wholes, &layouts)?.into_iter().flat_map(|sums| sums.estimates);
+        let sums = sums.filter(|sum| sum.state == State::Published && !sum.lacks_parts);
+        wholes.estimates.extend(sums.map(|sum| (sum.labels.clone(), sum)));
+        Ok(Some(wholes))
+    }
+
+    /// The tables of a request that stands beside an answer. Those of the answer's own release have the same people and
+    /// bounds, and are the same for every reader of that release.
+    fn layouts_beside(
+        &self,
+        answer: &Answer<'_>,
+        request: &Request,
+    ) -> Result<Vec<Layout<'published>>> {
+        let of_release = self.choose(request, Some(&answer.releases[0].product))?;
+        if of_release.first().is_some_and(|layout| layout.keys_to_add(request).is_empty()) {
+            return Ok(of_release);
+        }
+        self.choose(request, None)
     }
 
     pub(super) fn shares(&self, request: &Request) -> Result<Option<Answer<'published>>> {
@@ -141,17 +177,11 @@ impl<'published> Estimator<'published> {
             request.when = When::Month(release.period.parse()?);
         }
         request.basis = answer.basis;
-        // A divisor of the same release has the same people and bounds, and is the same for every reader of that release.
-        let same = Some(release.product.as_str());
-        let is_measured_beside = self
-            .choose(&request, same)?
-            .first()
-            .is_some_and(|layout| layout.keys_to_add(&request).is_empty());
-        let Some(mut other) =
-            self.count(&request, product.or(same.filter(|_| is_measured_beside)))?
-        else {
-            return Ok(None);
+        let layouts = match product {
+            Some(_) => self.choose(&request, product)?,
+            None => self.layouts_beside(answer, &request)?,
         };
+        let Some(mut other) = self.count_in(&request, &layouts)? else { return Ok(None) };
         // A total that lacks parts is taken from the dividend's own table instead.
         if other.table != answer.table
             && other.estimates.iter().any(|sum| sum.lacks_parts)

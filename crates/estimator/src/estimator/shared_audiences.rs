@@ -15,7 +15,7 @@ impl<'published> Estimator<'published> {
     /// For a request that has the second site as a breakdown.
     pub(super) fn shared_audiences(&self, request: &Request) -> Result<Option<Answer<'published>>> {
         let Some(second) = Dimension::ALSO_SITE else { return Ok(None) };
-        let Some(mut answer) = self.count(&request.without(|_| false), None)? else {
+        let Some(mut answer) = self.consistent_count(&request.without(|_| false))? else {
             return Ok(None);
         };
         let mut of_all_pairs = request.without(Dimension::is_second_site);

@@ -1,30 +1,38 @@
 //! Adds the silent part of a crowd to the daily series, in which a phone without an event stays at home.
 //!
-//! 1. A place has a *crowd* at an instant that lies far above the same instant of like dates.
-//! 2. The shorter a crowd stays, the less of it is seen. One that shows at a single part of the day is short.
+//! 1. A place has a *crowd* at an instant that lies far above the same instant of like dates. A table has thousands of
+//!    instants, so the test allows for their number, unless footfall confirms the crowd.
+//! 2. The shorter a crowd stays, the less of it is seen. One that shows at a single part of the day is short, and a person
+//!    counts if an event fell within the hour. A person of a long one needs an event in the three hours on each side.
 //! 3. Footfall weighs each visit by how it was seen. Once it is published, its own rise on that date gives the size.
 //!    If it did not rise by even the people who were seen, there was no crowd, and noise ran high.
 //!
-//! Example: 6,000 are counted at 22:00 for a usual 5,000, and hardly more than usual at 18:00. With 40 % of trips unseen,
-//! the 1,000 stand for 1 + 4 × 0.4 / 0.6 = 3.7 times as many, or for half to twice that.
+//! Example: 6,000 are counted at 22:00 for a usual 5,000, and hardly more than usual at 18:00. With 6 spells in 16 waking
+//! hours, 1 − exp(−6/16) = 31 % of phones show in an hour. So the 1,000 stand for 3,200, or for half to twice that.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use error::Result;
 use jiff::civil::Date;
 use publication::dimension::Dimension;
+use publication::legacy::is_legacy;
 use publication::{Manifest, Ratio, View, first_days};
 
 use super::crowds_next_door::Turnout;
 use super::{Estimator, Layout};
-use crate::daytime::hour_of;
+use crate::calendar::hour_of;
+use crate::correction::Correction;
 use crate::estimate::Estimate;
+use crate::finding::widening_for;
 use crate::published::Basis;
 use crate::quantity::{Quantity, Source};
 use crate::request::{Request, When};
 
-/// The share of unseen trips until it is measured: that of call records.
-const UNSEEN_UNKNOWN: f64 = 0.45;
+/// The hours of a day in which phones are used.
+const WAKING_HOURS: f64 = 16.0;
+
+/// A long crowd stays so many hours before an instant, and after it.
+const HOURS_ON_EACH_SIDE: f64 = 3.0;
 
 /// A crowd that is there at two instants so many hours apart is a long one.
 const LONG_HOURS: u8 = 4;
@@ -56,7 +64,9 @@ impl<'published> Estimator<'published> {
             return Ok(None);
         };
         let mut footfall = None;
-        let unseen = inference.density().map_or(UNSEEN_UNKNOWN, |density| density.unseen.min(0.7));
+        let (is_legacy, legacy) = (is_legacy(layout.release), &self.model.legacy);
+        let tested = layout.record().map_or(1, |record| record.cells_released);
+        let widening = widening_for(usize::try_from(tested).unwrap_or(usize::MAX));
         let (chosen, instants) = (&self.model.chosen, self.read_instants(layout, cells)?);
         for Estimate { labels, quantity, .. } in cells {
             let (Some(quantity), Ok(date), Some(hour)) =
@@ -72,10 +82,11 @@ impl<'published> Estimator<'published> {
                     .filter_map(|(hour, dates)| Some((*hour, *dates.get(&date)?)))
             };
             let Some((_, turnout)) = of_date().find(|(other, _)| *other == hour) else { continue };
-            // Noise is in the usual people too, and a month has many instants at which it may run high.
-            let ordinary = (chosen.ordinary_instant * turnout.usual).hypot(1.2 * turnout.noise);
-            let sureness = (2.0 * (turnout.excess() / ordinary - 1.0)).min(1.0);
-            if sureness <= 0.0 {
+            // Noise is in the usual people too.
+            let ordinary_with = |widening: f64| {
+                (chosen.ordinary_instant * turnout.usual).hypot(1.2 * widening * turnout.noise)
+            };
+            if turnout.excess() <= ordinary_with(1.0) {
                 continue;
             }
             let most_among = |hours_apart: u8| {
@@ -90,12 +101,16 @@ impl<'published> Estimator<'published> {
             let longness = (4.0 * balance - 1.6).clamp(0.0, 1.0);
             // So is what may as well be an ordinary Saturday.
             let is_left_as_seen = turnout.excess() < peak / 2.0 || !turnout.has_like_dates;
-            let constant = longness * chosen.long_crowd + (1.0 - longness) * chosen.short_crowd;
-            let mut gain = 1.0 + constant * unseen / (1.0 - unseen);
+            let mut gain = if is_legacy {
+                legacy.gain_of_crowd(inference.density().map(|density| density.unseen), longness)
+            } else {
+                gain_of_crowd(first_days::spells(layout.release), longness)
+            };
             let mut error = chosen.crowd_by_length;
             let rise = self.rise_of_footfall(request, key, &labels[0], date)?;
             footfall = footfall.or(rise.as_ref().map(|rise| rise.footfall));
-            let by_footfall = rise.map(|rise| rise.customers / (1.0 - chosen.crowd_lost) / peak);
+            let counted = if is_legacy { legacy.share_of_crowd_in_footfall() } else { 1.0 };
+            let by_footfall = rise.map(|rise| rise.customers / counted / peak);
             if by_footfall.is_some_and(|measured| measured < 1.0) {
                 continue;
             }
@@ -105,11 +120,11 @@ impl<'published> Estimator<'published> {
             {
                 (gain, error) = (measured, chosen.crowd_by_footfall);
             }
+            let ordinary = ordinary_with(if by_footfall.is_some() { 1.0 } else { widening });
+            let sureness = (2.0 * (turnout.excess() / ordinary - 1.0)).clamp(0.0, 1.0);
             let added = |gain: f64| (gain - 1.0) * turnout.excess() / turnout.people;
             let likely = if is_left_as_seen { 0.0 } else { sureness * added(gain) };
-            // Among a country's instants, noise alone reaches far beyond the ordinary.
-            let may_be_noise = by_footfall.is_none() && turnout.excess() < 2.0 * ordinary;
-            let may_be_none = is_left_as_seen || sureness < 1.0 || may_be_noise;
+            let may_be_none = is_left_as_seen || sureness < 1.0;
             let least = if may_be_none { added(0.0) } else { added(gain / error) };
             let source = Source::named("silent crowd").of(&labels[0]).of(&labels[1]);
             let whole = Quantity::exact(1.0 + likely).with_error(
@@ -117,7 +132,8 @@ impl<'published> Estimator<'published> {
                 likely - least,
                 added(gain * error * (1.0 + turnout.noise / peak)) - likely,
             );
-            *quantity = quantity.combine(&whole, |people, whole| people * whole);
+            let raised = quantity.combine(&whole, |people, whole| people * whole);
+            *quantity = raised.corrected_from(quantity.value(), Correction::SilentCrowd);
         }
         Ok(footfall)
     }
@@ -186,4 +202,10 @@ impl<'published> Estimator<'published> {
         let turnout = turnouts.get(place).and_then(|dates| dates.get(&date));
         Ok(turnout.map(|turnout| Rise { customers: turnout.excess(), footfall: layout.release }))
     }
+}
+
+/// The people of a crowd for each one who is counted. `longness` is 0 for a short crowd and 1 for a long one.
+fn gain_of_crowd(spells_a_day: f64, longness: f64) -> f64 {
+    let seen_within = |hours: f64| -(-spells_a_day.max(1.0) / WAKING_HOURS * hours).exp_m1();
+    (1.0 - longness) / seen_within(1.0) + longness / seen_within(HOURS_ON_EACH_SIDE).powi(2)
 }

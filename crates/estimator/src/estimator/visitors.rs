@@ -4,7 +4,7 @@
 //! have only the people who were seen. They give the shares, and footfall gives the total.
 //!
 //! Example: footfall has 50,000 visitors. After their corrections, workers and other visitors are 12,000 and 28,000,
-//! so they are stated as 15,000 and 35,000.
+//! so they are stated as 15,000 and 35,000. With 20,000 residents, the place has 70,000 people.
 
 use std::collections::BTreeMap;
 
@@ -12,12 +12,14 @@ use error::Result;
 use publication::Manifest;
 use publication::dimension::Dimension;
 use publication::dimension::bands::{PASSER, STAYERS};
+use publication::legacy::is_legacy;
 
 use super::catchment::Homes;
 use super::ratios::{Rest, unguarded_percentages};
 use super::{Estimator, Layout};
+use crate::correction::Correction;
 use crate::estimate::Estimate;
-use crate::measure::{Residents, VISITORS};
+use crate::measure::{PEOPLE, Residents, Unit, VISITORS};
 use crate::request::{Request, When};
 
 /// A table that divides the people of each place by one key.
@@ -78,6 +80,63 @@ impl Layout<'_> {
 }
 
 impl<'published> Estimator<'published> {
+    /// Scales the people of districts and zones, and their ages and genders, to the sum of the places' residents and
+    /// visitors. Leaves any other cells as they are, and returns the releases of these sums.
+    pub(super) fn scale_to_segments(
+        &self,
+        request: &Request,
+        layout: &Layout<'published>,
+        cells: &mut [Estimate],
+    ) -> Result<Vec<&'published Manifest>> {
+        let is_group = |key: &Dimension| key.partitions_people() && !key.is_home();
+        let others: Vec<usize> = (0..layout.keys().len())
+            .filter(|position| !is_group(&layout.keys()[*position]))
+            .collect();
+        let (&[position], true) =
+            (&others[..], *request.measure == PEOPLE && !is_legacy(layout.release))
+        else {
+            return Ok(Vec::new());
+        };
+        let place_key = layout.keys()[position];
+        let segment_key = match place_key {
+            Dimension::PresentIn => Dimension::Segment,
+            Dimension::Zone => Dimension::ZoneSegment,
+            _ => return Ok(Vec::new()),
+        };
+        let mut of_places = request
+            .without(|key| key != place_key)
+            .by(place_key)
+            .during(When::Month(layout.release.period.parse()?));
+        of_places.basis = layout.basis;
+        let sums = self.count(&of_places.clone().only(segment_key, STAYERS), None)?;
+        let Some(sums) = sums.filter(|sums| {
+            sums.basis == layout.basis && sums.releases[0].days() == layout.release.days()
+        }) else {
+            return Ok(Vec::new());
+        };
+        let mut undivided = BTreeMap::new();
+        for of_totals in
+            self.choose(&of_places, None)?.iter().filter(|other| other.keys() == [place_key])
+        {
+            let totals = self.read(of_totals, &of_places.filters, Unit::People)?;
+            undivided.extend(totals.into_iter().map(|total| (total.labels[0].clone(), total)));
+        }
+        let whole_sums = sums.estimates.iter().filter(|sum| !sum.lacks_parts);
+        let sum_of: BTreeMap<&String, &Estimate> =
+            whole_sums.map(|sum| (&sum.labels[0], sum)).collect();
+        for cell in cells {
+            let place = &cell.labels[position];
+            let sum = sum_of.get(place).and_then(|sum| sum.published());
+            let total = undivided.get(place).and_then(Estimate::published);
+            if let (Some(part), Some(sum), Some(total)) = (cell.published(), sum, total) {
+                let scaled = part.over(total).combine(sum, |share, sum| share * sum);
+                cell.quantity =
+                    Some(scaled.corrected_from(part.value(), Correction::ShareOfFootfall));
+            }
+        }
+        Ok(sums.releases.into_iter().filter(|release| release.id != layout.release.id).collect())
+    }
+
     /// Scales the cells without residents to the visitors of their place, where those are published. Returns the
     /// releases of these totals.
     pub(super) fn scale_to_visitors(
@@ -151,8 +210,10 @@ impl<'published> Estimator<'published> {
                 let row =
                     rows.iter().find(|row| cells[**row].labels[key_position] == share.labels[0]);
                 if let Some((row, percent)) = row.zip(share.published()) {
+                    let scaled = percent.combine(total, |percent, total| percent / 100.0 * total);
+                    let seen = cells[*row].value().unwrap_or_default();
                     cells[*row].quantity =
-                        Some(percent.combine(total, |percent, total| percent / 100.0 * total));
+                        Some(scaled.corrected_from(seen, Correction::ShareOfFootfall));
                 }
             }
         }

@@ -7,6 +7,7 @@ use publication::Share;
 use publication::dimension::Dimension;
 
 use super::{Estimator, Layout};
+use crate::correction::Correction;
 use crate::estimate::Estimate;
 use crate::model::night_homes::misplaced;
 use crate::published::Basis;
@@ -45,7 +46,11 @@ impl Estimator<'_> {
                 labels.fold(Source::named("unknown age"), |source, label| source.of(label));
             estimate.quantity = estimate.quantity.take().map(|quantity| {
                 let in_tables = quantity.value();
-                quantity.times(1.0 + added).with_error(source, below * in_tables, above * in_tables)
+                quantity.corrected_by(1.0 + added, Correction::UnknownAge).with_error(
+                    source,
+                    below * in_tables,
+                    above * in_tables,
+                )
             });
         }
     }

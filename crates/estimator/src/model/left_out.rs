@@ -6,6 +6,7 @@
 use publication::dimension::Dimension;
 
 use super::Origin;
+use crate::correction::Correction;
 use crate::published::Cell;
 use crate::quantity::{Quantity, Source};
 use crate::unknown_age::{self, UNEVEN};
@@ -21,5 +22,9 @@ pub(super) fn corrected(quantity: Quantity, origin: &Origin<'_>, cell: &Cell) ->
         return quantity;
     };
     let error = UNEVEN * odds * quantity.value();
-    quantity.times(1.0 + odds).with_error(Source::named("unknown age"), error, error)
+    quantity.corrected_by(1.0 + odds, Correction::UnknownAge).with_error(
+        Source::named("unknown age"),
+        error,
+        error,
+    )
 }

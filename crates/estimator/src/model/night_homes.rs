@@ -1,15 +1,16 @@
-//! The correction and the error of counting customers without an address where they spend their nights.
+//! The error of counting customers without an address where they spend their nights.
 //!
 //! It concerns counts of resident customers alone: their population figures are held to the census in each place.
 //! Example: three quarters of a district's 2,000 customers are at night homes, after 30 days. Masts may have moved about
 //! 2,000 × 0.75 × 0.22 = 330 across its border, and up to 2,000 × 0.75 × (0.04 + 0.3 / 30) = 75 have shown no home.
-//! Those cannot be told from outsiders, so half of them are added: the estimate is 2,038.
+//! Those cannot be told from outsiders, so the range allows for them. An earlier method added half of them.
 //! The constants were chosen on the rehearsal with `--abroad` in postcodes.
 
 use publication::customers::{CustomerKind, Standing};
 use reference::Level;
 
 use super::Origin;
+use crate::correction::Correction;
 use crate::published::Cell;
 use crate::quantity::{Quantity, Source};
 
@@ -29,7 +30,8 @@ pub(crate) const fn misplaced(level: Level) -> f64 {
 }
 
 pub(super) fn corrected(quantity: Quantity, origin: &Origin<'_>, cell: &Cell) -> Quantity {
-    let Some(days) = origin.release.days_of_night_homes().filter(|_| cell.weight.is_none()) else {
+    let Some(days) = origin.release.facts().days_of_night_homes().filter(|_| cell.weight.is_none())
+    else {
         return quantity;
     };
     // Only a release of residents has these records.
@@ -47,7 +49,14 @@ pub(super) fn corrected(quantity: Quantity, origin: &Origin<'_>, cell: &Cell) ->
     let error = quantity.value() * added;
     let of_place =
         origin.keys.iter().filter_map(|key| key.level()).map(misplaced).fold(0.0, f64::max);
-    quantity.times(1.0 + added).with_error(cause, error, error).with_factor_error(
+    let quantity = if origin.is_legacy {
+        quantity
+            .corrected_by(1.0 + added, Correction::EarlierMethod)
+            .with_error(cause, error, error)
+    } else {
+        quantity.with_error(cause, 0.0, 2.0 * error)
+    };
+    quantity.with_factor_error(
         origin.source(cause.of("place"), cell, |key| key.level().is_some()),
         share * of_place,
     )

@@ -29,7 +29,7 @@ fn a_small_day_is_bounded_and_a_withheld_one_leaves_its_week_without_an_upper_en
     assert!((0.0..THRESHOLD).contains(&(small.value().unwrap() - withheld.value().unwrap())));
     let with_a_sensitive_site = week_with_a_hidden_day(|release| {
         release.manifest.snapshot = "presence 1-14".to_owned();
-        release.manifest.record_markings(1);
+        release.manifest.record(publication::facts::Fact::Markings(1));
     });
     assert!(with_a_sensitive_site.lacks_parts);
 }
@@ -160,7 +160,7 @@ fn a_sum_of_adults_with_an_unserved_town_is_a_lower_bound() {
         footfall.manifest.files.insert(publication::Weighted::PARQUET.to_owned(), String::new());
         let served: Vec<&str> =
             DISTRICTS.into_iter().filter(|code| !unserved.contains(code)).collect();
-        crate::unserved::record(&mut footfall.manifest, &served, unserved);
+        footfall.manifest.record(publication::facts::Fact::Service { served: &served, unserved });
         let operator = Operator::of([footfall]);
         let has_upper_end = |hidden: &str, basis| {
             let mut request =

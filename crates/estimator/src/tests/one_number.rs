@@ -87,8 +87,8 @@ fn stated(estimate: &Estimate) -> String {
 #[test]
 fn a_figure_is_the_same_alone_and_in_a_list() {
     let mut compared = 0;
-    for seed in 0..2 {
-        let (operator, mut rng) = (generated(seed), fastrand::Rng::with_seed(seed));
+    for (seed, operator) in [(0, generated(0)), (1, generated(1).modelled())] {
+        let mut rng = fastrand::Rng::with_seed(seed);
         for list in lists(&operator) {
             let mut rows = operator.all(&list);
             rng.shuffle(&mut rows);
@@ -123,9 +123,9 @@ fn a_figure_is_the_same_alone_and_in_a_list() {
 /// The portal reads all products, but the route, the command and SQL only those that a request names.
 #[test]
 fn a_figure_is_the_same_from_the_products_that_its_request_names_as_from_all() {
-    let (of_all, mut from_two_products) = (generated(6), BTreeSet::new());
+    let (of_all, mut from_two_products) = (generated(6).modelled(), BTreeSet::new());
     for request in lists(&of_all) {
-        let (mut of_named, named) = (generated(6), request.products());
+        let (mut of_named, named) = (generated(6).modelled(), request.products());
         of_named.releases.retain(|release| named.contains(&release.manifest.product.as_str()));
         let [all, named] = [&of_all, &of_named].map(|operator| {
             let answer = Estimator::new(operator).unwrap().answer(&request).unwrap();

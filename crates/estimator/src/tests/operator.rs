@@ -5,11 +5,14 @@ use std::rc::Rc;
 use error::Result;
 use jiff::civil::{Date, Weekday};
 use publication::dimension::Dimension;
+use publication::facts::{CORRECTIONS_VERSION, Fact};
 use publication::pools::ReleasePools;
+use publication::uncertainty::ErrorModel;
 use publication::{Manifest, Ratio, View};
 use reference::Geography;
 use serde_json::json;
 
+use crate::counts::Calibration;
 use crate::{
     Basis, Cell, Estimate, Estimator, Measured, Published, Request, Selection, Table, measured_days,
 };
@@ -28,6 +31,7 @@ pub struct Operator {
     pub sees_some_places_only: bool,
     /// In place of the built-in one.
     pub geography: Option<Geography>,
+    pub calibration: Calibration,
 }
 
 pub struct Release {
@@ -76,6 +80,19 @@ impl Release {
         release
     }
 
+    /// The same as this program makes it, with 25 masts in each district but LU7, which has two.
+    pub fn modelled(mut self) -> Self {
+        self.manifest.record(Fact::Corrections(CORRECTIONS_VERSION));
+        if self.manifest.inference.is_some() {
+            let masts =
+                DISTRICTS.map(|code| (code.to_owned(), if code == "LU7" { 2.0 } else { 25.0 }));
+            self.manifest.method = serde_json::from_str("5").unwrap();
+            self.manifest.record(Fact::ErrorModel(&ErrorModel::BUILT_IN));
+            self.manifest.record(Fact::MastsOfPlaces(&masts.into()));
+        }
+        self
+    }
+
     /// Adds a table with a row for each combination of labels. A number under the threshold is hidden.
     pub fn with(
         mut self,
@@ -115,6 +132,17 @@ impl Release {
         self
     }
 
+    /// Footfall by district and date alone.
+    pub fn footfall_of_dates(
+        period: &str,
+        days: &str,
+        visitors: impl Fn(&str, Date) -> f64,
+    ) -> Self {
+        let mut release = Self::footfall(period, days, visitors);
+        release.tables.remove(0);
+        release
+    }
+
     /// Footfall by district and date, and the mean of each district's dates.
     pub fn footfall(period: &str, days: &str, visitors: impl Fn(&str, Date) -> f64) -> Self {
         let release = Self::new("footfall", period, days);
@@ -139,6 +167,11 @@ impl Release {
 impl Operator {
     pub fn of(releases: impl IntoIterator<Item = Release>) -> Self {
         Self { releases: releases.into_iter().collect(), ..Self::default() }
+    }
+
+    /// The same with all releases as this program makes them.
+    pub fn modelled(self) -> Self {
+        Self { releases: self.releases.into_iter().map(Release::modelled).collect(), ..self }
     }
 
     pub fn all(&self, request: &Request) -> Vec<Estimate> {
@@ -232,6 +265,10 @@ impl Published for Operator {
 
     fn sees_all_places(&self) -> bool {
         !self.sees_some_places_only
+    }
+
+    fn calibration(&self) -> Calibration {
+        self.calibration
     }
 
     fn name(&self, _key: Dimension, _code: &str) -> Option<String> {

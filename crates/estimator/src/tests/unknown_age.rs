@@ -86,9 +86,9 @@ fn a_release_with_ages_gets_its_customers_of_unknown_age_and_none_who_live_elsew
         let keys = [D::AgeBand].into_iter().chain(is_by_home.then_some(D::District));
         let manifest = &mut footfall.manifest;
         manifest.codes_hash.extend(keys.map(|key| (key.name().to_owned(), String::new())));
-        manifest
-            .codes_hash
-            .extend(is_weighted.then(|| (unknown_age::SHARE_KEY.into(), "0.2".into())));
+        if is_weighted {
+            manifest.record(publication::facts::Fact::ShareOfUnknownAge(0.2));
+        }
         let value = if is_by_home { 0.9 } else { 0.2 };
         let outside = Some(Share { value, lo: value, hi: value });
         manifest.quality.push(QualityRecord { outside, ..QualityRecord::default() });

@@ -1,7 +1,7 @@
 //! Own zones, whose figures depend on how many masts serve them.
 
 use publication::dimension::Dimension as D;
-use publication::zone_masts::{self, ZoneMasts};
+use publication::facts::{Fact, MastCounts};
 
 use super::operator::{Operator, Release};
 use crate::measure::{DAILY_VISITORS, VISITORS};
@@ -16,8 +16,8 @@ fn figure(measure: &'static Measure, masts: Option<f64>) -> Figure {
     );
     release.manifest.method = serde_json::from_str("4").unwrap();
     let of_both = masts.into_iter().flat_map(|masts| [("Centre", masts), ("County", 900.0)]);
-    let zones: ZoneMasts = of_both.map(|(zone, masts)| (zone.to_owned(), masts)).collect();
-    zone_masts::record(&mut release.manifest, &zones);
+    let zones: MastCounts = of_both.map(|(zone, masts)| (zone.to_owned(), masts)).collect();
+    release.manifest.record(Fact::MastsOfZones(&zones));
     Operator::of([release]).one(&Request::new(measure).only(D::Zone, ["Centre"])).figure().unwrap()
 }
 
@@ -48,7 +48,7 @@ fn those_who_arrive_in_an_evening_are_missed_as_other_visitors_are() {
     let keys = [(D::Zone, &["Centre"][..]), (D::Daypart, &["20-24"]), (D::DayType, &["weekday"])];
     let mut release = Release::new("zone_visitors", "2026-10", "1-7").with(&keys, &[], |_| 4_500.0);
     release.manifest.method = serde_json::from_str("4").unwrap();
-    zone_masts::record(&mut release.manifest, &[("Centre".to_owned(), 8.0)].into());
+    release.manifest.record(Fact::MastsOfZones(&[("Centre".to_owned(), 8.0)].into()));
     let request = Request::new(&crate::measure::PEOPLE);
     let request =
         keys.iter().fold(request, |request, (key, labels)| request.only(*key, [labels[0]]));

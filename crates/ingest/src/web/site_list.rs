@@ -23,7 +23,7 @@ use vault::visit::{OLD_MARK, SITES_MAX};
 
 pub use additions::{Additions, UNCATEGORISED};
 pub use own::domain;
-pub use table::{Table, text};
+pub use table::{Row, Table, text};
 
 /// The list that a web mapping names, or else `built_in`, with the operator's additions and the mapping's brands.
 ///

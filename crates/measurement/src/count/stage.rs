@@ -39,7 +39,7 @@ impl Stage {
     #[must_use]
     pub fn of_release(manifest: &Manifest, period: &str) -> Self {
         let learned =
-            manifest.learned_of_network().and_then(|text| serde_json::from_str(text).ok());
+            manifest.facts().learned_of_network().and_then(|text| serde_json::from_str(text).ok());
         learned.map_or_else(Self::default, |learned: Learned| {
             let learned = if manifest.period == period { learned } else { learned.without_masts() };
             Self { learned: Arc::new(learned), round: None }
@@ -51,7 +51,7 @@ impl Stage {
         if self.learned != Self::default().learned
             && let Ok(text) = serde_json::to_string(&self.learned)
         {
-            manifest.record_learned_of_network(text);
+            manifest.record(publication::facts::Fact::LearnedOfNetwork(&text));
         }
     }
 

@@ -4,7 +4,7 @@ use axum::Router;
 use axum::routing::get;
 
 use super::resale::{brand, client_form, clients, reports, usage};
-use super::{decision, event_briefs, inbox, operations, policy, public, terms};
+use super::{counts, decision, event_briefs, inbox, operations, policy, public, terms};
 
 pub const TEMPLATES: &[(&str, &str)] = templates![
     "refusal",
@@ -20,6 +20,7 @@ pub const TEMPLATES: &[(&str, &str)] = templates![
     "freeze",
     "operations",
     "load",
+    "counts",
     "transparency",
     "register",
     "object",
@@ -57,6 +58,7 @@ pub fn routes() -> Router {
         .route("/requests", get(policy::requests))
         .route("/policy", get(policy::show))
         .route("/freeze", get(policy::freeze))
+        .route("/counts", get(counts::show))
         .route("/operations", get(operations::show))
         .route("/operations/{load}", get(operations::load))
         .route("/operations/{load}/report", get(operations::report))

@@ -74,7 +74,12 @@ fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
     if !visit.field("csv").is_empty() && !brief.has(visit.field("csv")) {
         brief = view(!leads_with_visitors)?;
     }
+    let release = footfall.iter().find(|(subject, _)| *subject == 0).map(|(_, cut)| cut.release);
+    let unresolved =
+        release.and_then(|release| shelf.estimator.unresolved_place(release, key, code));
+    let larger = unresolved.as_ref().and_then(|place| place.larger_place.as_ref());
     brief.values["place"] = json!({
+        "is_unresolved": unresolved.is_some(), "larger": larger.map(|code| shelf.label(Dimension::PresentLad, code)),
         "field": field, "code": code, "rival_fields": RIVALS, "unknown": unknown,
         "subjects": subjects.iter().map(|it| &it.label).collect::<Vec<_>>(),
         "view": if leads_with_visitors { "visitors" } else { "everybody" },

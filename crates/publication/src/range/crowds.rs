@@ -5,7 +5,7 @@
 //! Example: 6,000 ± 200 are counted at 22:00, and 5,000 on the days before. With 40 % of trips unseen, the 800 who are
 //! surely more may stand for 6 × 0.4 / 0.6 × 800 = 3,200 others.
 
-use super::{Allowance, CURRENT_METHOD};
+use super::{Allowance, METHOD_WITH_ABSENCES};
 use crate::dimension::Dimension;
 use crate::sheet::{Row, Sheet};
 use crate::view::View;
@@ -19,8 +19,9 @@ const DATES: usize = 7;
 impl Allowance {
     /// The people who may be missing from a row of `sheet` because it is a crowd; none for any other row.
     pub(crate) fn silent_crowd(self, sheet: &Sheet, row: &Row) -> Option<i64> {
-        let people =
-            row.people.filter(|_| self.view == View::Present && self.method >= CURRENT_METHOD)?;
+        let people = row
+            .people
+            .filter(|_| self.view == View::Present && self.method >= METHOD_WITH_ABSENCES)?;
         let is_by = |key: Dimension| {
             sheet
                 .keys

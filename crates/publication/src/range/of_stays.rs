@@ -5,6 +5,7 @@ use crate::dimension::{Dimension, Role};
 use crate::first_days;
 use crate::manifest::Manifest;
 use crate::period::Period;
+use crate::uncertainty::ReleaseErrors;
 
 impl Allowance {
     /// That of the stays of a release or an answer, if it infers any.
@@ -32,17 +33,28 @@ impl Allowance {
             question.filters.iter().any(|filter| filter.dimension.role() == Some(Role::Workplace))
         });
         let not_yet_seen = not_yet_seen(manifest);
-        Some(Self { scope, days_loaded, selects_workers, not_yet_seen, small_places, ..usual })
+        let errors = ReleaseErrors::of(manifest);
+        Some(Self {
+            errors,
+            scope,
+            days_loaded,
+            selects_workers,
+            not_yet_seen,
+            small_places,
+            ..usual
+        })
     }
 }
 
 #[expect(clippy::as_conversions, clippy::cast_possible_truncation, reason = "an allowance")]
 fn not_yet_seen(manifest: &Manifest) -> [f32; 31] {
     let period = manifest.series.as_ref().and_then(|_| manifest.period.parse::<Period>().ok());
-    let mut odds = [0.0; 31];
+    let odds_of = |factor: f64| ((factor - 1.0) * (1.0 + first_days::ERROR)) as f32;
+    let of_month =
+        if period.is_some() { 1.0 } else { first_days::factor_of_month(manifest, false) };
+    let mut odds = [odds_of(of_month); 31];
     for (odds, date) in odds.iter_mut().zip(period.into_iter().flat_map(Period::days)) {
-        *odds =
-            ((first_days::factor(manifest, date, false) - 1.0) * (1.0 + first_days::ERROR)) as f32;
+        *odds = odds_of(first_days::factor(manifest, date, false));
     }
     odds
 }

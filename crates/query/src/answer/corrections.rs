@@ -7,7 +7,6 @@
 //! A cell that mixes labels which the method misses differently has no kind, and is only weighted. So is every cell that
 //! was measured before there were corrections.
 
-use engine::publish::corrections::version_of;
 use estimator::model::Origin;
 use estimator::questions::QuestionEstimator;
 use estimator::{Estimator, Model, Quantity, SheetTable};
@@ -26,7 +25,7 @@ const FIRST_VERSION_WITH_RATIOS: u32 = 3;
 
 /// The cells of one answer or release, as the estimator takes them.
 pub struct Corrections<'answer> {
-    model: &'static Model,
+    model: &'answer Model,
     manifest: &'answer Manifest,
     /// The customers' rows in their order, with the labels that conditions fix.
     sheet: Sheet,
@@ -52,7 +51,7 @@ impl<'answer> Corrections<'answer> {
                 && asked.selection.cohorts.is_empty()
                 && asked.selection.joint.is_none()
         });
-        let has_ratios = version_of(manifest)? >= FIRST_VERSION_WITH_RATIOS;
+        let has_ratios = manifest.facts().corrections()? >= FIRST_VERSION_WITH_RATIOS;
         // Labels decide the released range, which limits an estimate, so they are set before the weighing.
         let sheet = with_fixed_labels(&answer.sheet, question.map_or(&[], |asked| &asked.filters));
         Some(Self {

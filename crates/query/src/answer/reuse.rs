@@ -10,7 +10,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use engine::publish::corrections::code_lists;
 use planning::plan::{Family, Marginal, PrivatePlan, Quantiles, Sum};
 use planning::policy::prior::NOISE_MOST;
 use privacy::Rho;
@@ -164,7 +163,7 @@ pub fn asks_the_same(one: &Manifest, other: &Manifest) -> bool {
     };
     let asked = |of: &Manifest| of.question.as_ref().map(|it| (it.view, it.filters.clone()));
     asked(one) == asked(other)
-        && code_lists(one) == code_lists(other)
+        && one.facts().code_lists() == other.facts().code_lists()
         && !one.unanswered
         && tables(one) == tables(other)
 }

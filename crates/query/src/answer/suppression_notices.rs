@@ -213,7 +213,10 @@ fn cautions(
     let has_outage = asked.iter().flatten().any(|row| sheet.outage(row) >= 0.1);
     let all = [
         outages(sheet, asked).filter(|_| has_outage).map(|it| (Caution::Outage, it)),
-        manifest.clock_to_name().map(|clock| (Caution::Clock, publication::clock_note(clock))),
+        manifest
+            .facts()
+            .clock_to_name()
+            .map(|clock| (Caution::Clock, publication::clock_note(clock))),
         (taken > WARNED_FROM).then(|| (Caution::TooLow, too_low.to_owned())),
         of_groups(Caution::HiddenNumbers, &lacks_number, too_small),
         (!is_answer).then(|| (Caution::OfRelease, of_release.to_owned())),
@@ -251,7 +254,7 @@ fn missed<'row>(within: Within, shown: impl Iterator<Item = &'row Row>) -> Optio
 fn sources(manifest: &Manifest) -> Vec<String> {
     let mut notes = Vec::new();
     // The notice appears whether or not a record changed, so it reveals nothing about any record.
-    notes.extend(manifest.clock_to_name().map(publication::clock_note));
+    notes.extend(manifest.facts().clock_to_name().map(publication::clock_note));
     notes.extend(manifest.extends.iter().map(|earlier| {
         format!(
             "these groups and their people are those of {earlier}; further aggregates were measured and charged later. \

@@ -12,7 +12,7 @@ use privacy::{Budget, CellLimit};
 use publication::{Period, Publication};
 
 use super::counts::EventCounts;
-use super::format_7;
+use super::legacy;
 use super::request::EventRequest;
 use super::statements::{AGES, GENDERS, HOMES, anywhere, at_venue, decide};
 use super::tables::{self, DayTables};
@@ -76,7 +76,7 @@ impl<'run> Purchase<'run> {
         let of_format_7 = if months.iter().all(|month| month.stored.is_some()) {
             None
         } else {
-            format_7::stored_counts(event, run.policy, &mut session)?
+            legacy::stored_counts(event, run.policy, &mut session)?
         };
         Ok(Self { event, run, partner, months, of_format_7, left_out, charged: Budget::ZERO })
     }

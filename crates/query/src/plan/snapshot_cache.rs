@@ -18,7 +18,7 @@ use super::catalog::{Database, catalog};
 use crate::error::Result;
 use crate::plan::logical_plan::session_state;
 use crate::refusal::uncarry;
-use crate::released::{PublicFacts, Released, Tables};
+use crate::released::{PublicFacts, Released, StoredCounts, Tables};
 use crate::schema::bins::Lists;
 
 /// The snapshots and released tables that earlier statements have read.
@@ -39,6 +39,7 @@ const CATALOGS_MAX: usize = 64;
 struct Viewpoint {
     context: Arc<QueryContext>,
     ledger_head: String,
+    calibration: estimator::counts::Calibration,
     database: Database,
     partner: Partner,
     readable_products: Vec<&'static str>,
@@ -147,9 +148,12 @@ impl SnapshotCache {
     ) -> Result<CallerCatalog> {
         let readable_products = run.readable_products(partner);
         let history = run.history()?;
+        let calibration = StoredCounts::of(run.instance).calibration()?;
         let mut known = self.catalogs.lock().unwrap_or_else(PoisonError::into_inner);
         known.retain(|(seen, _)| {
-            Arc::ptr_eq(&seen.context, context) && seen.ledger_head == history.head()
+            Arc::ptr_eq(&seen.context, context)
+                && seen.ledger_head == history.head()
+                && seen.calibration == calibration
         });
         let is_own = |seen: &Viewpoint| {
             seen.database == database
@@ -160,7 +164,8 @@ impl SnapshotCache {
             return Ok(catalog.clone());
         }
         let shared = (&self.tables, &context.lists.places);
-        let released = Released::of(run, &history, partner, shared, &context.facts);
+        let facts = Arc::new(context.facts.with_calibration(calibration));
+        let released = Released::of(run, &history, partner, shared, &facts);
         let released = released.closed_to(|product| readable_products.contains(&product));
         let catalog = CallerCatalog::new(database, context.seen_by(partner), Arc::new(released))?;
         if known.len() == CATALOGS_MAX {
@@ -169,6 +174,7 @@ impl SnapshotCache {
         let viewpoint = Viewpoint {
             context: Arc::clone(context),
             ledger_head: history.head().to_owned(),
+            calibration,
             database,
             partner: partner.clone(),
             readable_products,

@@ -1,12 +1,16 @@
 //! The answer to one request for estimates, as the command and the HTTP route give it: JSON, or flat rows.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use arrow::array::RecordBatch;
 use arrow::datatypes::{DataType, Field, Schema};
 use error::Code;
 use estimator::measure::{self, Unit};
-use estimator::{Answer, Comparison, Estimate, Estimator, Figure, Form, Request, State, When};
+use estimator::{
+    Answer, Comparison, Correction, Estimate, Estimator, Figure, Form, Request, State,
+    UnresolvedPlace, When,
+};
 use publication::dimension::Dimension;
 use serde_json::{Map, Value, json};
 
@@ -47,7 +51,7 @@ impl Estimated {
     pub(crate) fn of(
         estimator: &Estimator<'_>,
         request: &Request,
-        notices: Vec<String>,
+        mut notices: Vec<String>,
     ) -> Result<Self> {
         let mut answer = estimator.answer(request)?;
         let count = answer.estimates.len();
@@ -72,7 +76,10 @@ impl Estimated {
                 .remedy("name some places or days, or read a table of the schema `estimates`"));
         }
         let writer = Writer { estimator, request, answer: &answer };
-        Ok(Self { json: writer.json(), rows: writer.rows()?, notices })
+        let (mut json, unresolved) = (writer.json(), writer.unresolved_places());
+        notices.extend(unresolved.iter().map(UnresolvedPlace::notice));
+        json["unresolved_places"] = json!(unresolved);
+        Ok(Self { json, rows: writer.rows()?, notices })
     }
 }
 
@@ -178,9 +185,35 @@ impl Writer<'_> {
             "model_version": self.estimator.model.version,
             "covers_of_one_person": answer.covers_of_one_person,
             "against": answer.against,
+            "corrections": self.corrections(),
         });
         written["estimates"] = estimates.collect();
         written
+    }
+
+    /// Those that any estimate got, each with its reason.
+    fn corrections(&self) -> Vec<Value> {
+        let all: BTreeSet<Correction> =
+            self.answer.estimates.iter().flat_map(Estimate::corrections).collect();
+        all.into_iter()
+            .map(|correction| json!({ "name": correction, "reason": correction.reason() }))
+            .collect()
+    }
+
+    /// The places that the request names, and that the network cannot tell from their neighbours.
+    fn unresolved_places(&self) -> Vec<UnresolvedPlace> {
+        let named = self
+            .request
+            .filters
+            .iter()
+            .flat_map(|filter| filter.labels.iter().map(|code| (filter.key, code)));
+        let unresolved = named.filter_map(|(key, code)| {
+            self.answer
+                .releases
+                .iter()
+                .find_map(|release| self.estimator.unresolved_place(release, key, code))
+        });
+        unresolved.take(EXAMPLES_MAX).collect()
     }
 
     fn estimate(&self, estimate: &Estimate) -> Value {
@@ -198,6 +231,7 @@ impl Writer<'_> {
             "low": low,
             "high": high,
             "comparison": estimate.comparison,
+            "corrections": estimate.corrections(),
         });
         drop_empty_fractions(&mut written);
         written
@@ -226,6 +260,7 @@ impl Writer<'_> {
             let changes = ["change", "change_low", "change_high"];
             fields.extend(changes.map(|name| Field::new(name, DataType::Float64, true)));
             fields.push(text("not_comparable"));
+            fields.push(Field::new("days_compared", DataType::Int64, true));
         }
         let mut batch = BatchBuilder::new(&Arc::new(Schema::new(fields)));
         for estimate in &self.answer.estimates {
@@ -243,6 +278,7 @@ impl Writer<'_> {
                     Some(Comparison::Break(obstacle)) => Some(obstacle.name().to_owned()),
                     _ => None,
                 });
+                row.push(change.and_then(|change| change.days).map(|days| days.to_string()));
             }
             batch.push(&row.iter().map(Option::as_deref).collect::<Vec<_>>())?;
         }

@@ -11,6 +11,7 @@ use std::sync::Arc;
 
 use engine::run::{Partner, Run};
 use error::Code;
+use estimator::counts::Calibration;
 use estimator::{Basis, Published};
 use publication::Manifest;
 use publication::dimension::Dimension;
@@ -105,6 +106,10 @@ impl Published for Readable {
 
     fn sees_all_places(&self) -> bool {
         !self.has_only_some_places
+    }
+
+    fn calibration(&self) -> Calibration {
+        self.facts.calibration
     }
 
     fn name(&self, key: Dimension, code: &str) -> Option<String> {

@@ -5,9 +5,9 @@
 use std::path::Path;
 use std::process::Command;
 
-use engine::publish::corrections;
 use estimator::Model;
 use publication::Manifest;
+use publication::facts::CORRECTIONS_VERSION;
 use serde_json::Value;
 use tempfile::TempDir;
 use vault::instance::Instance;
@@ -73,7 +73,7 @@ fn for_each_customer(operator: &Operator, sql: &str) -> [f64; 3] {
 #[test]
 fn manifests_name_the_constants_that_correct_them() {
     assert_eq!(
-        corrections::VERSION,
+        CORRECTIONS_VERSION,
         Model::built_in().unwrap().version,
         "raise both, and keep the earlier constants for the stored answers that name them"
     );
@@ -114,9 +114,8 @@ fn a_new_answer_is_corrected_alike_whether_it_is_grouped_or_filtered() {
     let weight = for_each_customer(&operator, BY_DISTRICT)[0];
     let new = ask(&operator, VISITORS, "50", Shown::Intervals);
     let unseen = new.manifest.inference.unwrap().density().unwrap().unseen;
-    let factor = 1.0
-        + Model::built_in().unwrap().correction[&estimator::model::Kind::AwaySeen] * unseen
-            / (1.0 - unseen);
+    // The geometric mean of one chance to be seen and of two.
+    let factor = ((1.0 - unseen) * (1.0 - unseen * unseen)).sqrt().recip();
     // Nearly all visits of these people are seen, so their factor is close to 1.
     assert!(is_near(filtered[0], weight * factor, 0.02), "{filtered:?} {weight} {factor}");
     let [value, low, high] =
@@ -150,6 +149,6 @@ fn a_corrected_answer_is_topped_up_and_extended_and_stays_corrected() {
         Shown::Intervals,
     );
     assert!(topped_up.manifest.tops_up.is_some() && extended.manifest.extends.is_some());
-    assert_eq!(corrections::version_of(&extended.manifest), Some(corrections::VERSION));
+    assert_eq!(extended.manifest.facts().corrections(), Some(CORRECTIONS_VERSION));
     assert_eq!(extended.rows[0]["people"].as_i64().unwrap(), topped_up.rows[0]["people"]);
 }

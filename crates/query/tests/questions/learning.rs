@@ -29,8 +29,8 @@ fn ask(operator: &Operator, sql: &str) -> Manifest {
 /// An operator who has counted the travellers with the prior, and has learned from the network since.
 fn after_learning() -> Operator {
     let operator = operator();
-    assert_eq!(ask(&operator, TRAVELLERS).learned_of_network(), None);
-    assert!(ask(&operator, "SELECT COUNT(*) FROM stay").learned_of_network().is_some());
+    assert_eq!(ask(&operator, TRAVELLERS).facts().learned_of_network(), None);
+    assert!(ask(&operator, "SELECT COUNT(*) FROM stay").facts().learned_of_network().is_some());
     operator
 }
 
@@ -38,7 +38,7 @@ fn after_learning() -> Operator {
 fn an_extension_keeps_the_prior_of_its_answer() {
     let extension = ask(&after_learning(), "SELECT COUNT(*) FROM trip");
     assert!(extension.extends.is_some());
-    assert_eq!(extension.learned_of_network(), None);
+    assert_eq!(extension.facts().learned_of_network(), None);
 }
 
 #[test]
@@ -48,7 +48,7 @@ fn a_top_up_keeps_the_prior_of_its_answer() {
     finer.families[0].marginals[0].rho = "0.03".parse().unwrap();
     let top_up = answer(&operator, &finer);
     assert!(top_up.tops_up.is_some());
-    assert_eq!(top_up.learned_of_network(), None);
+    assert_eq!(top_up.facts().learned_of_network(), None);
 }
 
 #[test]
@@ -56,8 +56,8 @@ fn an_extension_keeps_what_its_answer_has_learned() {
     let operator = operator();
     let first = ask(&operator, "SELECT COUNT(*) FROM stay");
     let extension = ask(&operator, "SELECT COUNT(*), SUM(minutes) FROM stay");
-    assert!(extension.extends.is_some() && first.learned_of_network().is_some());
-    assert_eq!(extension.learned_of_network(), first.learned_of_network());
+    assert!(extension.extends.is_some() && first.facts().learned_of_network().is_some());
+    assert_eq!(extension.facts().learned_of_network(), first.facts().learned_of_network());
 }
 
 #[test]
@@ -66,6 +66,6 @@ fn nothing_that_was_learned_is_published_without_a_cell() {
     let operator = operator();
     assert!(plan(&operator, nobody).calibration_rho().is_some());
     let answer = ask(&operator, nobody);
-    assert_eq!((answer.cells_released, answer.learned_of_network()), (0, None));
+    assert_eq!((answer.cells_released, answer.facts().learned_of_network()), (0, None));
     assert_eq!(answer.inference.unwrap().calibration, None);
 }

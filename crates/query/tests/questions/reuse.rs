@@ -102,7 +102,7 @@ fn walk(view: &ViewSpec, steps: usize, random: &mut Rng) -> BTreeSet<&'static st
             let mut own = question.clone();
             // A condition on an attribute of people is measured with a cell for each value.
             if view.name == "subscriber"
-                && !engine::publish::corrections::code_lists(&manifest).is_empty()
+                && !manifest.facts().code_lists().is_empty()
                 && own.filters.remove(other).is_some()
             {
                 own.by = Some(other);

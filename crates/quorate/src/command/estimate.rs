@@ -100,7 +100,9 @@ impl Estimate {
             0 => String::new(),
             count => format!("\n{count} rows have no figure; --csv and --json list them"),
         };
-        output.result(&json, || format!("{}\n{table}{left_out}", heading(&json)))
+        output.result(&json, || {
+            format!("{}\n{table}{left_out}{}", heading(&json), corrections(&json))
+        })
     }
 
     /// The request as the HTTP route takes it.
@@ -150,6 +152,12 @@ fn heading(answer: &Value) -> String {
         against.unwrap_or_default(),
         covered.unwrap_or_default()
     )
+}
+
+/// A line for each correction that any figure got.
+fn corrections(answer: &Value) -> String {
+    let lines = answer["corrections"].as_array().into_iter().flatten();
+    lines.map(|correction| ["\ncorrected: ", text(correction, "reason")].concat()).collect()
 }
 
 fn list_measures(output: &Output) -> Result<()> {

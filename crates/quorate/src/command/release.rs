@@ -202,6 +202,7 @@ impl Release {
                     }
                 }
                 let outcomes = attempts.finish()?;
+                super::counts::compare_again(&instance, &policy)?;
                 let manifests: Vec<_> = outcomes.iter().map(Told::of).collect();
                 output.result(&manifests, || match &outcomes[..] {
                     [] => format!("the calendar has no product in {period}"),

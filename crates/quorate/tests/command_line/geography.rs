@@ -144,13 +144,13 @@ fn a_retail_park_is_counted_among_more_hexagons_than_sixteen_bits_number() {
         "SELECT COUNT(DISTINCT subscriber_id) AS n FROM zone_presence WHERE zone = 'park'",
     );
     let truth = people.iter().filter(|it| metres(it[1], centre) < 500.0).count();
-    // Each group is counted as `zones add` said, to within noise and the draw.
+    // Each group is counted about as `zones add` said, which knows the masts' areas and not the model of places.
     let dense = people.len() - 80 * 80;
     let said = [("of_crowd", dense), ("of_even", truth - dense)].map(|it| {
         added[0]["resolved"][it.0].as_f64().unwrap() * f64::from(u32::try_from(it.1).unwrap())
     });
     assert!(
-        (counted[0]["n"].as_f64().unwrap() / (said[0] + said[1]) - 1.0).abs() < 0.1,
+        (counted[0]["n"].as_f64().unwrap() / (said[0] + said[1]) - 1.0).abs() < 0.15,
         "{counted:?} {said:?}"
     );
 

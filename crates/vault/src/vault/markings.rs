@@ -160,7 +160,7 @@ impl Vault {
 
     /// The same, of the markings after the first `known` ones.
     fn outdates_since(&self, counted: &publication::Manifest, known: u32) -> bool {
-        let (applied, known) = (&self.manifest.exclusions, known.max(counted.markings()));
+        let (applied, known) = (&self.manifest.exclusions, known.max(counted.facts().markings()));
         if known >= applied.markings() {
             return false;
         }
@@ -177,7 +177,7 @@ impl Vault {
         }
         let month = self.manifest.periods.get(&counted.period);
         reads_events |= month.is_some_and(|month| HomeSource::of(month).is_of_nights());
-        reads_events |= counted.days_of_night_homes().is_some();
+        reads_events |= counted.facts().days_of_night_homes().is_some();
         reads_events && self.last_marking_of_places(counted) > known
             || reads_web && applied.sites_marked > known
     }

@@ -126,7 +126,7 @@ fn figures(world: &World<'_>) -> Vec<i64> {
             "0.005",
             "a folder states the cost of the round"
         );
-        let masts = publication::zone_masts::of(&publication.manifest, name);
+        let masts = publication.manifest.facts().masts_of_zones().get(name).copied();
         assert_eq!(masts, Some(if name == "Market" { 8.0 } else { 3.0 }), "{name}");
         let [row] = &publication.sheet.rows[..] else { panic!("{name} has other rows") };
         row.people.unwrap().value

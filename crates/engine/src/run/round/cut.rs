@@ -8,7 +8,8 @@ use error::{Code, Error, Result};
 use ledger::Charge;
 use planning::plan::PrivatePlan;
 use publication::dimension::Dimension;
-use publication::{Manifest, Metrics, Publication, Sheet, zone_masts};
+use publication::facts::Fact;
+use publication::{Manifest, Metrics, Publication, Sheet};
 use vault::books::minute;
 
 use super::store::{PaidMember, StoredRound};
@@ -93,17 +94,17 @@ fn sheet_of(whole: &Sheet, names: &Names<'_>) -> Sheet {
 
 /// Leaves the masts of a member's zones alone in a manifest, under its names for them.
 fn keep_masts_of(names: &Names<'_>, manifest: &mut Manifest) {
-    let masts = names.iter().filter_map(|(measured_as, name)| {
-        Some(((*name).to_owned(), zone_masts::of(manifest, measured_as)?))
-    });
-    let masts = masts.collect();
-    zone_masts::record(manifest, &masts);
+    let of_round = manifest.facts().masts_of_zones();
+    let masts = names
+        .iter()
+        .filter_map(|(measured_as, name)| Some(((*name).to_owned(), *of_round.get(*measured_as)?)));
+    manifest.record(Fact::MastsOfZones(&masts.collect()));
 }
 
 /// The round's manifest with a member's charge and cells. Its ε, its errors and its number of suppressed cells stay those of the round.
 fn manifest_of(whole: &Manifest, charge: &Charge, plan: &PrivatePlan, sheet: &Sheet) -> Manifest {
     let mut manifest = whole.clone();
-    manifest.record_round();
+    manifest.record(Fact::RoundCost);
     manifest.id = format!("{}-{}-{}", whole.product, whole.period, charge.id);
     manifest.ledger_entry = charge.id.to_string();
     (manifest.rho, manifest.delta) = (charge.rho.clone(), charge.delta.clone());

@@ -147,6 +147,8 @@ impl Estimator<'_> {
         .hypot(of_length);
         #[expect(clippy::iter_over_hash_type, reason = "each is changed by itself")]
         for pair in plain.values_mut() {
+            pair.days =
+                (power > 0.0 && days_now.len() != days_before.len()).then_some(days_now.len());
             pair.before = pair
                 .before
                 .times(more_days.powf(power))

@@ -3,6 +3,7 @@
 use std::collections::{BTreeSet, HashSet};
 
 use error::Result;
+use estimator::measure::{PRESENT, Unit};
 use estimator::{Against, Estimate, State, finding};
 use publication::pools::is_pool;
 use serde_json::json;
@@ -231,14 +232,22 @@ fn add_findings(panel: &mut Panel) {
     for series in panel.series.iter_mut().take(3).filter(|_| rows.len() > 1) {
         let estimates: Vec<Estimate> =
             rows.iter().map(|row| series.estimates[*row].clone()).collect();
-        let Some(peak) = finding::peak(&estimates).filter(|peak| !estimates[peak.top].lacks_parts)
-        else {
+        // The people present are those of one instant in each part, and a mean or an index has no length.
+        let is_by_the_hour = panel.by == Dimension::Daypart.name()
+            && !panel.measure.starts_with(PRESENT.name)
+            && estimates.iter().all(|estimate| !matches!(estimate.unit, Unit::Mean | Unit::Index));
+        let peak = if is_by_the_hour {
+            finding::peak_by_the_hour(&estimates)
+        } else {
+            finding::peak(&estimates)
+        };
+        let Some(peak) = peak.filter(|peak| !estimates[peak.top].lacks_parts) else {
             continue;
         };
         // A crowd next door can make one date the highest, which this test does not allow for.
         let is_clear = peak.contenders.len() == 1 && !["day", "weekday"].contains(&panel.by);
         series.peak = json!({
-            "top": rows[peak.top], "is_clear": is_clear, "rivals": peak.contenders.len().saturating_sub(1),
+            "is_by_the_hour": is_by_the_hour, "top": rows[peak.top], "is_clear": is_clear, "rivals": peak.contenders.len().saturating_sub(1),
             "rival": peak.contenders.iter().find(|position| **position != peak.top).map(|position| rows[*position]),
             "standout": finding::standout(&estimates).map(|position| rows[position]),
         });

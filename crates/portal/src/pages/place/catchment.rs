@@ -54,6 +54,8 @@ pub fn panels(
     panel.more["core"] = json!({
         "share": Cell::of(&reached), "is_reached": catchment.is_core_whole(), "rows": core.len(),
         "places": inside.len(), "has_residents": catchment.has_residents,
+        // An authority's visitors include those of its other districts, whom its catchment leaves out.
+        "is_of_outsiders": catchment.by == Dimension::Lad,
     });
 
     let mut series = Series { cells: Vec::new(), estimates: Vec::new(), ..panel.series[0].clone() };

@@ -3,7 +3,7 @@
 //! A week may lie in two releases. Weeks are compared on the days that both publish, so a hidden Sunday is no fall.
 
 use error::Result;
-use estimator::{Against, Break, Comparison, Request, When, finding};
+use estimator::{Against, Break, Comparison, Estimate, Request, State, When, finding};
 use jiff::ToSpan;
 use jiff::civil::Date;
 use publication::dimension::Dimension;
@@ -57,13 +57,34 @@ fn headline(shelf: &Shelf<'_>, subject: usize, week: &Request) -> Result<Value> 
     let (days, total) =
         (by_day.map(|answer| answer.estimates).unwrap_or_default(), shelf.figure(week)?);
     let standout = finding::standout(&days).map(|position| &days[position]);
+    let fell_below = fall_below_threshold(shelf, week, &days)?;
     Ok(json!({
-        "subject": subject, "total": total.as_ref().map(Cell::of), "is_whole": total.is_some_and(|total| !total.lacks_parts),
-        "days": days.iter().filter_map(estimator::Estimate::value).count(),
+        "fell_below": fell_below, "subject": subject, "total": total.as_ref().map(Cell::of), "is_whole": total.is_some_and(|total| !total.lacks_parts),
+        "days": days.iter().filter_map(Estimate::value).count(),
         "before": compare(shelf, week, Against::Before)?, "last_year": compare(shelf, week, Against::YearBefore)?,
         "standout": standout.and_then(|day| Some((&day.labels[0], Change::of(day.comparison.as_ref()?.change()?)))),
         "top": finding::busiest_day(&shelf.estimator, week)?.as_ref().map(Cell::of),
     }))
+}
+
+/// The day that is too small to publish after a large figure a week before, with that figure.
+fn fall_below_threshold(
+    shelf: &Shelf<'_>,
+    week: &Request,
+    days: &[Estimate],
+) -> Result<Option<(String, Cell)>> {
+    let mut before = Vec::new();
+    for day in days {
+        let date = day.labels[0].parse::<Date>().ok().filter(|_| day.state == State::TooSmall);
+        let earlier =
+            date.map(|date| week.clone().during(When::Days(vec![date.saturating_sub(1.week())])));
+        let earlier = earlier.map(|request| shelf.figure(&request)).transpose()?.flatten();
+        before.push(
+            earlier.unwrap_or_else(|| Estimate::absent(Vec::new(), State::NotMeasured, day.unit)),
+        );
+    }
+    let position = finding::fall_below_threshold(days, &before);
+    Ok(position.map(|position| (days[position].labels[0].clone(), Cell::of(&before[position]))))
 }
 
 /// How a week differs from an earlier one, or why that cannot be said; null if the two have no published day in common.

@@ -58,7 +58,8 @@ impl TidyRows {
 
     /// A text that changes whenever the rows of a month do, for the same limits of the reader.
     pub fn version(&self, month: &str) -> Result<String> {
-        let mut version = format!("{month} {}", Model::built_in()?.version);
+        let mut version =
+            format!("{month} {} {:?}", Model::built_in()?.version, self.facts.calibration);
         for Part { listed, .. } in self.sources(month).values().flatten() {
             let _ = write!(version, " {} {:?}", listed.digest, listed.barred_days);
         }

@@ -24,7 +24,9 @@ fn footfall_weighs_who_was_seldom_seen_and_its_quorum_is_of_those_who_were() {
         let town = 1 + usize::from(person >= 1_000);
         night(person, 0).into_iter().chain([13, 14].map(|hour| seen(person, hour, town)))
     };
-    load(&world, date(2026, 3, 7), 1_049, (0..1_049).flat_map(day));
+    // Others use their phones all day at home, which shows that those hours were silent.
+    let at_home = (1_049..2_000).flat_map(|person| (0..24).map(move |hour| seen(person, hour, 0)));
+    load(&world, date(2026, 3, 7), 2_000, (0..1_049).flat_map(day).chain(at_home));
     let rows = published(release(&world, ("footfall", "2026-03"), "data.csv"));
     assert!(rows.iter().all(|row| !row["present_in"].starts_with(['M', 'B'])), "{rows:?}");
     // The mast stands in LS1, and most of its people are placed there.

@@ -20,12 +20,11 @@ fn a_partner_pays_for_the_release_of_its_zones_and_nobody_else_sees_it() {
             "products = [\"zone_visitors\"]",
         );
     }
-    load(
-        &world,
-        date(2026, 10, 5),
-        3_000,
-        (0..3_000).flat_map(|it| night(it, usize::from(it >= 2_000))),
-    );
+    // A third spend both nights in Leeds.
+    let day = |person| {
+        [0, 5, 13, 22].map(|hour| (person, hour, usize::from(person >= 2_000), "data_start,0,1"))
+    };
+    load(&world, date(2026, 10, 5), 3_000, (0..3_000).flat_map(day));
     world.data(&[
         "zones",
         "add",

@@ -100,6 +100,7 @@ const PAGES: &[(&str, &str, Need)] = &[
     ("/requests", "/requests", Office),
     ("/policy", "/policy", Office),
     ("/freeze", "/freeze", Office),
+    ("/counts", "/counts", Health),
     ("/operations", "/operations", Health),
     ("/operations/{load}", "/operations/@load", Health),
     ("/operations/{load}/report", "/operations/@load/report", Health),

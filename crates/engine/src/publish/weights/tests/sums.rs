@@ -4,7 +4,6 @@ use reference::{Hexagons, Levels, Shape, System};
 use vault::population::Population;
 
 use super::*;
-use crate::publish::corrections;
 
 const HOMES: [Dimension; 5] =
     [Dimension::Sector, Dimension::District, Dimension::Lad, Dimension::Area, Dimension::Region];
@@ -191,7 +190,7 @@ fn a_place_that_the_census_covers_in_part_has_the_adults_of_all_its_customers() 
     let keys = [Dimension::District, Dimension::Lad, Dimension::Area];
     let places = keys.map(|key| weights::sectors_by_label(&codes, key));
     let mut of_corrections = manifest(0.0);
-    corrections::record(Some(corrections::VERSION), &mut of_corrections);
+    of_corrections.record(publication::facts::Fact::Corrections(2));
     let mut partly_covered = 0;
     for seed in 0..20 {
         let (mut random, mut census) = (fastrand::Rng::with_seed(seed), Population::default());

@@ -7,23 +7,20 @@ use publication::dimension::bands::{DWELL, STAYERS};
 use publication::dimension::{DAY_TYPES, Dimension, dayparts};
 use publication::model::Role;
 use publication::product::Rows;
-use publication::{DAYS_TO_FIND_WORKPLACES, Manifest, Measure, View, zone_masts};
+use publication::{DAYS_TO_FIND_WORKPLACES, Manifest, Measure, View};
 use reference::DayKind;
-use serde::{Deserialize, Serialize};
+use serde::Deserialize;
 
+use super::PARTS;
 use super::borders::follows_towns;
-use super::{Origin, PARTS, is_place};
+use crate::model::{Origin, is_place};
 use crate::published::Cell;
 use crate::quantity::Source;
 
-/// From this version of the method on, weights are learned on the network.
-const FIRST_LEARNED_METHOD: u32 = 5;
-
 /// Figures that the method misses in the same way.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
-pub enum Kind {
+pub(super) enum Kind {
     /// People of an average instant, their minutes, and people at home: nobody is missed, though some are misplaced.
     Present,
     /// Residents at an instant of one date. A silent phone stays where it was last seen, which is mostly at home.
@@ -52,9 +49,8 @@ pub enum Kind {
 
 /// All that the model needs to know of a cell.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 #[expect(clippy::struct_excessive_bools, reason = "a cell may have any of them")]
-pub struct Traits {
+pub(super) struct Traits {
     /// Its kind.
     pub kind: Kind,
     /// The release's share of trips that left no trace.
@@ -67,8 +63,6 @@ pub struct Traits {
     pub(super) border_share: f64,
     /// That of the people present at an instant (`daytime`); zero for all other figures.
     pub(super) share_of_gain: f64,
-    /// Whether it is a sum whose weights were learned on the network. No fitted constant moves it.
-    pub(super) has_learned_weights: bool,
     pub(super) is_banded: bool,
     /// Whether it counts people with a stay of under two hours, most of which no event shows.
     pub(super) is_of_brief_stays: bool,
@@ -157,8 +151,9 @@ impl Labels<'_> {
     /// The masts of the smallest zone that it names, or else of those that its question counts as one place.
     fn zone_masts(&self, release: &Manifest) -> Option<f64> {
         let zones = self.places().filter(|(key, _)| key.is_zone());
-        let of_named = zones.filter_map(|(_, zone)| zone_masts::of(release, zone)).reduce(f64::min);
-        of_named.or_else(|| zone_masts::of_all(release))
+        let masts = release.facts().masts_of_zones();
+        let of_named = zones.filter_map(|(_, zone)| masts.get(zone).copied()).reduce(f64::min);
+        of_named.or_else(|| masts.values().copied().reduce(|sum, masts| sum + masts))
     }
 
     /// Of two places of one level, whether they are the same.
@@ -171,7 +166,6 @@ impl Labels<'_> {
 
 impl Traits {
     /// Those of a published cell; none where no error was fitted, or the release does not say how well phones were seen.
-    #[must_use]
     pub fn of(origin: &Origin<'_>, cell: &Cell) -> Option<Self> {
         let (release, labels) =
             (origin.release, Labels { keys: origin.keys, labels: &cell.labels });
@@ -202,7 +196,7 @@ impl Traits {
         let is_group = |key: Dimension| key.partitions_people() && !key.is_home();
         let day = labels.of(Dimension::Day).and_then(|day| day.parse::<Date>().ok());
         let kind_of_day =
-            match day.map(|day| release.week().unwrap_or_default().kind(day.weekday())) {
+            match day.map(|day| release.facts().week().unwrap_or_default().kind(day.weekday())) {
                 Some(DayKind::EarlyWeekend) => "saturdays",
                 Some(DayKind::LateWeekend) => "sundays",
                 _ => WORKING_DAYS,
@@ -224,7 +218,6 @@ impl Traits {
                 origin.source(method.of("group"), cell, |key| key != Dimension::Day),
             ],
             border_share: zone_masts.map_or(0.0, |masts| masts.max(ZONE_MASTS_MIN).sqrt().recip()),
-            has_learned_weights: kind.is_weighted() && release.method.get() >= FIRST_LEARNED_METHOD,
             is_banded: is_of_arrivals
                 || is_of_movement
                     && origin.keys.iter().any(|key| {
@@ -297,15 +290,6 @@ fn counts_trips_of_all_lengths(release: &Manifest) -> bool {
 }
 
 impl Kind {
-    /// Its key in `constants.toml`.
-    #[must_use]
-    pub fn name(self) -> String {
-        serde_json::to_value(self)
-            .ok()
-            .and_then(|name| name.as_str().map(str::to_owned))
-            .unwrap_or_default()
-    }
-
     fn of(view: View, origin: &Origin<'_>, labels: &Labels<'_>) -> Option<Self> {
         let rows = origin.release.properties().rows;
         let [resident, worker, visitor] = STAYERS.map(|segment| labels.segment() == Some(segment));

@@ -1,16 +1,15 @@
-//! The country, calendar and clock with which a release was counted. They stand in `codes_hash`, beside the other public
-//! lists that decide its figures.
+//! The country, calendar and clock with which a release was counted.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::civil::Date;
 use reference::{Calendar, Geography, Week, WeekNames};
 
-use crate::manifest::Manifest;
+use super::ReleaseFacts;
 use crate::period::Period;
 
 /// What all of these keys begin with.
-pub(crate) const PREFIX: &str = "local_";
+pub(super) const PREFIX: &str = "local_";
 
 /// The entries for the manifests of a month; an empty one is left out.
 #[must_use]
@@ -50,23 +49,21 @@ pub fn clock_note(clock: &str) -> String {
     )
 }
 
-impl Manifest {
-    fn local(&self, key: &str) -> Option<&str> {
-        self.codes_hash.get(&format!("{PREFIX}{key}")).map(String::as_str)
+impl<'release> ReleaseFacts<'release> {
+    fn local(self, key: &str) -> Option<&'release str> {
+        self.text(&format!("{PREFIX}{key}"))
     }
 
     /// The week with which it was counted; none up to format 7.
-    #[doc(hidden)]
     #[must_use]
-    pub fn week(&self) -> Option<Week> {
+    pub fn week(self) -> Option<Week> {
         let (weekend, first_day) = (self.local("weekend")?, self.local("week_begins")?);
         WeekNames { weekend: weekend.to_owned(), first_day: first_day.to_owned() }.try_into().ok()
     }
 
     /// The same with the holidays of its month.
-    #[doc(hidden)]
     #[must_use]
-    pub fn calendar(&self) -> Option<Calendar> {
+    pub fn calendar(self) -> Option<Calendar> {
         let days = |key| {
             self.local(key)
                 .unwrap_or_default()
@@ -81,9 +78,10 @@ impl Manifest {
     }
 
     /// Its clock, if some places have another and it counts anything but residents.
-    #[doc(hidden)]
     #[must_use]
-    pub fn clock_to_name(&self) -> Option<&str> {
-        self.local("other_clocks").and(self.local("clock")).filter(|_| self.days().is_some())
+    pub fn clock_to_name(self) -> Option<&'release str> {
+        self.local("other_clocks")
+            .and(self.local("clock"))
+            .filter(|_| self.manifest.days().is_some())
     }
 }

@@ -1,7 +1,8 @@
 //! The allowances with which figures of method 2 were published. Stored answers stay identical, so these never change.
 
-use super::{Bin, Share, is_between_places};
+use super::allowances::{Share, is_between_places};
 use crate::dimension::Dimension as D;
+use crate::range::Bin;
 use crate::view::{Measure, View};
 
 /// How far the truth may lie below a figure, and above it.

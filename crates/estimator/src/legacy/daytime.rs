@@ -10,10 +10,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use error::Result;
 use jiff::civil::Date;
-use publication::dimension::{DAY_TYPES, Dimension, dayparts};
+use publication::dimension::{DAY_TYPES, Dimension};
 use publication::{Ratio, View};
 use reference::DayKind;
 
+use crate::calendar::hour_of;
 use crate::float;
 use crate::model::Origin;
 use crate::published::{Cell, Table, hides_only_small_cells};
@@ -24,18 +25,14 @@ const NIGHT_HOUR: u8 = 3;
 /// The cell of each place, day or kind of day, and time.
 type Instants<'cell> = BTreeMap<[&'cell str; 3], &'cell Cell>;
 
-/// The hour of the clock at which a label of an hour or a part of the day is counted.
-pub(crate) fn hour_of(label: &str) -> Option<u8> {
-    label.parse().ok().or_else(|| dayparts::middle(label))
-}
-
 /// Gives some cells of a table their shares of gain, if it has the people present by place, day and time.
-///
-/// # Errors
-/// A fault when the table cannot be read.
-pub fn note_gains(origin: &Origin<'_>, table: &dyn Table, cells: &mut [Cell]) -> Result<()> {
-    let is_of_instants =
-        origin.release.inference.as_ref().is_some_and(|inference| inference.view == View::Present);
+pub(crate) fn note_gains(origin: &Origin<'_>, table: &dyn Table, cells: &mut [Cell]) -> Result<()> {
+    let is_of_instants = origin.is_legacy
+        && origin
+            .release
+            .inference
+            .as_ref()
+            .is_some_and(|inference| inference.view == View::Present);
     let position = |keys: [Dimension; 2]| origin.keys.iter().position(|key| keys.contains(key));
     let (true, 3, Some(place), Some(day), Some(time)) = (
         is_of_instants,
@@ -69,7 +66,7 @@ pub fn note_gains(origin: &Origin<'_>, table: &dyn Table, cells: &mut [Cell]) ->
         let weight = later.weight.or(at_night.weight).unwrap_or(1.0);
         Some(people_of(origin, later, weight)? - people_of(origin, at_night, weight)?)
     };
-    let week = origin.release.week().unwrap_or_default();
+    let week = origin.release.facts().week().unwrap_or_default();
     // A date is like those of its part of the week, and an average day like itself alone.
     let kind_of = |day: &str| match day.parse::<Date>() {
         Ok(date) => week.kind(date.weekday()),

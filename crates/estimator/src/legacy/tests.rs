@@ -1,9 +1,10 @@
-//! The estimates of releases that earlier programs published. `legacy.txt` has what those programs gave, and never changes.
+//! The estimates of releases that earlier programs published. `estimates.txt` has what those programs gave, and never changes.
 
 use std::fmt::Write;
 
 use publication::dimension::Dimension as D;
-use publication::{Density, Manifest, Ratio, View, zone_masts};
+use publication::facts::Fact;
+use publication::{Density, Manifest, Ratio, View};
 use serde_json::json;
 
 use crate::model::Origin;
@@ -67,9 +68,9 @@ fn release(product: &str, view: View, method: u32, unseen: f64) -> Manifest {
         "cells_in_code_list": 0, "inference": (!is_of_web).then(|| json!({ "view": view, "calibration": calibration })),
         "plan_hash": "", "policy_hash": "", "code_hash": "", "ledger_entry": "", "created": "", "files": {},
     });
-    let mut manifest = serde_json::from_value(manifest).unwrap();
+    let mut manifest: Manifest = serde_json::from_value(manifest).unwrap();
     if view == View::ZonePresence {
-        zone_masts::record(&mut manifest, &[("Centre".to_owned(), 6.0)].into());
+        manifest.record(Fact::MastsOfZones(&[("Centre".to_owned(), 6.0)].into()));
     }
     manifest
 }
@@ -89,7 +90,8 @@ fn estimate(case: &Case, method: u32, unseen: f64, compared_with: Option<Density
     };
     let keys: Vec<D> = labels.iter().map(|(key, _)| *key).collect();
     let release = release(product, view, method, unseen);
-    let origin = Origin { compared_with, ..Origin::new(&release, "table", &keys, column) };
+    let mut origin = Origin::new(&release, "table", &keys, column);
+    origin.compared_with = compared_with;
     Model::built_in().unwrap().estimate(&origin, &cell).unwrap()
 }
 
@@ -111,8 +113,8 @@ fn the_estimates_of_earlier_methods_do_not_move() {
         let quotient = estimate(case, 4, 0.4, None).over(&estimate(before, 4, 0.4, None));
         writeln!(found, " {:.3?}", quotient.range()).unwrap();
     }
-    for (found, published) in found.lines().zip(include_str!("legacy.txt").lines()) {
+    for (found, published) in found.lines().zip(include_str!("estimates.txt").lines()) {
         assert_eq!(found, published);
     }
-    assert_eq!(include_str!("legacy.txt").lines().count(), CASES.len());
+    assert_eq!(include_str!("estimates.txt").lines().count(), CASES.len());
 }

@@ -1,0 +1,23 @@
+//! What the releases of earlier programs need in order to read as they were published. Nothing here may change:
+//! `legacy/ranges.txt` has the ranges that those programs gave.
+
+mod allowances;
+mod method_2;
+#[cfg(test)]
+mod tests;
+
+use crate::manifest::Manifest;
+
+/// From this version of the corrections on, an answer records the masts of its zones.
+pub const FIRST_CORRECTIONS_WITH_ZONES: u32 = 2;
+
+/// Whether a release was made before there was one model of errors.
+#[must_use]
+pub fn is_legacy(manifest: &Manifest) -> bool {
+    manifest.facts().corrections().is_none_or(|version| version <= FIRST_CORRECTIONS_WITH_ZONES)
+}
+
+/// The fitted factor on the odds that a phone is not yet seen in a month's first days.
+pub(crate) fn silence_of_first_days(manifest: &Manifest) -> f64 {
+    if is_legacy(manifest) { 1.3 } else { 1.0 }
+}
