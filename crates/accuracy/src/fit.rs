@@ -82,7 +82,9 @@ pub fn fit(worlds: &[World]) -> Result<Fit> {
     if families.len() < 2 {
         return Err("the worlds are of one family, so none can be left out".into());
     }
-    families.values_mut().for_each(|samples| normalise(samples));
+    for samples in families.values_mut() {
+        normalise(samples);
+    }
     let fitted_without = |family: &str| {
         let others = families.iter().filter(|(other, _)| **other != family);
         descend(&others.flat_map(|(_, samples)| samples).collect::<Vec<_>>())

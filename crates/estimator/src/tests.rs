@@ -8,6 +8,7 @@ mod identities;
 mod modelled;
 mod one_number;
 mod operator;
+mod questions;
 mod requests;
 mod sparse;
 mod tidy_rows;

@@ -142,9 +142,9 @@ impl Rows {
                     let asked = asked.filter_map(|it| Some((*it.0, it.1.first()?.as_str())));
                     let mut known: Bins<'_> = bins.clone().into_iter().chain(asked).collect();
                     known.retain(|dimension, _| question.selection.merge(*dimension).is_none());
-                    self.has_lower_bounds |= cell.has_lower_bound(allowance, &known);
+                    self.has_lower_bounds |= cell.has_lower_bound(&allowance, &known);
                     if self.in_ranges {
-                        cell.widen(allowance, &known);
+                        cell.widen(&allowance, &known);
                     }
                 }
                 if let Some(cell) = cell.as_mut().filter(|_| self.is_weighted) {
@@ -432,7 +432,7 @@ impl<'cell> Cell<'cell> {
     }
 
     /// Replaces its intervals by ranges; a lower bound gets the upper end [`OPEN`].
-    fn widen(&mut self, allowance: Allowance, bins: &Bins<'_>) {
+    fn widen(&mut self, allowance: &Allowance, bins: &Bins<'_>) {
         let bin = |it: Dimension| bins.get(&it).copied().filter(|it| *it != ALL);
         let (people, sums) = (self.people, self.sums.iter_mut().zip(&self.sheet.measures));
         let sums = sums.filter_map(|(figure, measure)| Some((figure.as_mut()?, Some(*measure))));
@@ -443,7 +443,7 @@ impl<'cell> Cell<'cell> {
     }
 
     /// Whether the range of any of its numbers has no upper end.
-    fn has_lower_bound(&self, allowance: Allowance, bins: &Bins<'_>) -> bool {
+    fn has_lower_bound(&self, allowance: &Allowance, bins: &Bins<'_>) -> bool {
         let bin = |key: Dimension| bins.get(&key).copied().filter(|label| *label != ALL);
         let mut measures = self.sheet.measures.iter().copied().map(Some).chain([None]);
         measures.any(|measure| allowance.range(self.people, measure, &bin)[1].is_none())

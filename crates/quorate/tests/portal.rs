@@ -68,7 +68,7 @@ fn pages_show_the_population_where_a_release_has_it_and_never_against_customers(
     let folder = served.data.join("releases").join(named(served, "present_population-2026-11"));
     let [customers, adults] = ["data.csv", "weighted.csv"]
         .map(|it| row(&std::fs::read_to_string(folder.join(it)).unwrap()));
-    let [value, lo, hi, least, most] = ["", "_lo", "_hi", "_range_lo", "_range_hi"].map(|end| {
+    let [value, lo, hi] = ["", "_lo", "_hi"].map(|end| {
         pages::report::thousands(adults[&format!("average_day_weighted{end}")].parse().unwrap())
     });
     let (of_adults, of_customers) =
@@ -77,10 +77,9 @@ fn pages_show_the_population_where_a_release_has_it_and_never_against_customers(
         ["/place?code=HS1", "/products/present_population?table=district_hour_day_type"];
     for path in [place, product] {
         let page = bea.get(path).body;
-        let cells = format!(
-            ">{value}</td><td class=\"number soft\">{lo} to {hi} <span class=\"hint\">({least} to {most})<"
-        );
-        assert!(path == place || page.contains(&cells) && page.contains("In brackets"), "{page}");
+        let measured = format!("soft\">{value} <span class=\"hint\">{lo} to {hi}<");
+        let has_both = page.contains(&measured) && page.contains("Estimate and likely range");
+        assert!(path == place || has_both, "{page}");
         assert_eq!([of_adults, of_customers].map(|it| page.matches(it).count()), [1, 0], "{path}");
         let before = bea.get(&format!("{path}&month=2026-10")).body;
         assert_eq!(
@@ -106,6 +105,17 @@ fn pages_show_the_population_where_a_release_has_it_and_never_against_customers(
     let own = ian.get(rows).body;
     assert!(own.contains("people_weighted") && own.lines().count() == 49 && !own.contains("HS1"));
     assert!(!ian.get(product).body.contains("HS1,") && !ian.get(place).body.contains(&value));
+
+    // A headcount stands beside the estimate, under a name that stays text.
+    let counts =
+        format!("name,what,place,period,count,hour\n{MARKUP},present,HS1,2026-11-02,98765,18\n");
+    std::fs::write(served.data.join("counts.csv"), counts).unwrap();
+    served.run("counts load counts.csv", "");
+    let page = served.signed_in("eve").get("/counts").body;
+    assert!(
+        page.contains("98,765") && page.contains("tag warm") && !page.contains(MARKUP),
+        "{page}"
+    );
 }
 
 /// The rounded figure that a brief leads with, and the ends of its range.
@@ -161,7 +171,7 @@ fn each_role_reaches_its_own_pages(served: &Served) {
     ] {
         let mut browser = if name.is_empty() { served.stranger() } else { served.signed_in(name) };
         for (paths, status) in
-            [&public[..], &read, &officer, &["/operations"]].into_iter().zip(statuses)
+            [&public[..], &read, &officer, &["/operations", "/counts"]].into_iter().zip(statuses)
         {
             for path in paths {
                 let reply = browser.get(path);

@@ -101,6 +101,6 @@ mod tests {
         let lists = "inertia[3] lengths[12[14]] outings_by_hour[24] overlap[10] phone_use[14] use_by_hour[24]";
         let (method, all_keys) =
             (publication::Inference::METHOD.get(), found.split_whitespace().count());
-        assert_eq!((method, all_keys, keys.join(" ").as_str()), (5, 15, lists), "raise the method");
+        assert_eq!((method, all_keys, keys.join(" ").as_str()), (5, 16, lists), "raise the method");
     }
 }

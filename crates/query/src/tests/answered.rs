@@ -69,7 +69,7 @@ fn published(plan: &PrivatePlan, people: [u32; 2]) -> Publication {
 
 fn rows(decision: &Decision, publication: &Publication) -> RecordBatch {
     let (planned, mut rows) = (&decision.questions[0], answer::Rows::new(&decision.slots[0]));
-    rows.add(&planned.asked, &publication.sheet, &planned.priced.readings, None);
+    rows.add(&planned.asked, &publication.sheet, &planned.priced.readings, None).unwrap();
     rows.finish(None).unwrap()
 }
 

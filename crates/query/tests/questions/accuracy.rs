@@ -211,7 +211,7 @@ fn a_site_is_expected_in_its_own_category_alone() {
     let sql = "SELECT category, COUNT(DISTINCT subscriber_id) FROM visit WHERE site = 'bbc.co.uk' GROUP BY 1";
     let operator = with_percent(Operator::fresh(), Some(27_000_000));
     let explained = operator.in_session(|it| it.explain(&it.decide(sql).unwrap()).unwrap());
-    assert!(explained.contains("expected: 5 % of the groups"), "{explained}");
+    assert!(explained.contains("expected: 3 % of the groups"), "{explained}");
 }
 
 #[test]

@@ -139,7 +139,7 @@ fn a_site_that_changes_its_brand_counts_for_each_brand_on_its_days() {
                 .contains("one of site, brand, owner and category")
         );
         let listed = ask("SELECT iab_code, brands FROM dim_site WHERE site = 'itv.com'");
-        assert_eq!(listed, [["JLBCU7", "ITV; Sky from 2026-10-06"]]);
+        assert_eq!(listed, [["640", "ITV; Sky from 2026-10-06"]]);
     });
 }
 

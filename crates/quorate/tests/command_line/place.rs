@@ -1,5 +1,7 @@
 //! Products of place on records that are written by hand, so that every figure is known.
 
+#[path = "place/counts.rs"]
+mod counts;
 #[path = "place/crowds.rs"]
 mod crowds;
 #[path = "place/network.rs"]

@@ -153,6 +153,13 @@ fn weights_add_at_most_five_per_cent_of_error_to_present_people_and_to_flows() {
         page.contains("weighted to the adult population") && page.contains(&format!("[{most}.0,"))
     );
 
+    // So have the matrices for transport models.
+    let matrices = crate::contents(&world.path("out/flows/estimates/flow"));
+    let has_most = |bytes: &[u8]| {
+        String::from_utf8_lossy(bytes).split([',', '\r', '\n']).any(|cell| cell == most.to_string())
+    };
+    assert!(matrices.iter().any(|(_, bytes)| has_most(bytes)), "{most}");
+
     // A question about everybody finds the census, and is paid for once.
     let census = read(&world.path("operator/raw/population.csv"));
     let adults: f64 = census.iter().map(|it| it["people"].parse::<f64>().unwrap()).sum();

@@ -5,6 +5,7 @@ use std::collections::{BTreeSet, HashSet};
 use error::Result;
 use estimator::measure::{PRESENT, Unit};
 use estimator::{Against, Estimate, State, finding};
+use publication::dimension::Dimension;
 use publication::pools::is_pool;
 use serde_json::json;
 
