@@ -43,7 +43,7 @@ pub(super) fn read(path: &Path, run: &Run<'_>) -> Result<Vec<Count>> {
             |cause: Error| cause.at(format!("{}, line {}", path.display(), line.row.line));
         let request = count.request(&run.policy.geography).map_err(at_line)?;
         let is_taken_for_zone = request.filters.iter().any(|filter| filter.key.is_zone());
-        if is_taken_for_zone && zones.iter().all(|zone| zone.name != count.place) {
+        if is_taken_for_zone && zones.iter().all(|added| added.zone.name != count.place) {
             return Err(line.row.wrong(&format!("`{}` is no place", count.place)).allowed(
                 "the code of a district or an authority, or a name from `quorate zones list`",
             ));
