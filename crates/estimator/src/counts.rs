@@ -5,6 +5,7 @@
 //! Counts are not subscribers' data, and estimates are published, so nothing here costs budget. Manual: docs/counts.md.
 
 mod calibration;
+mod check;
 
 use std::collections::BTreeMap;
 
@@ -17,7 +18,8 @@ use publication::dimension::{DAY_TYPES, Dimension};
 use publication::uncertainty::Family;
 use serde::{Deserialize, Serialize};
 
-pub use self::calibration::{COUNTS_MIN, Calibration, Check, Comparison, KindSummary};
+pub use self::calibration::Calibration;
+pub use self::check::{COUNTS_MIN, Check, Comparison, KindSummary};
 use crate::estimate::Estimate;
 use crate::estimator::Estimator;
 use crate::float;

@@ -7,20 +7,19 @@ mod first_days;
 mod inferred;
 mod left_out;
 pub(crate) mod night_homes;
+mod origin;
 
 use std::sync::LazyLock;
 
 use error::{Code, Error, Result};
+use publication::Ratio;
 use publication::dimension::Dimension;
-use publication::legacy::is_legacy;
-use publication::uncertainty::{
-    DEVIATIONS_OF_INTERVAL, NOISE_MAX, ReleaseErrors, sampling_deviation,
-};
-use publication::{Density, Manifest, Ratio};
+use publication::uncertainty::{DEVIATIONS_OF_INTERVAL, NOISE_MAX, sampling_deviation};
 use serde::Deserialize;
 
+pub use self::origin::Origin;
+pub(crate) use self::origin::is_place;
 use crate::Z95;
-use crate::counts::Calibration;
 use crate::legacy::LegacyModel;
 use crate::published::{Cell, Measured};
 use crate::quantity::{Quantity, Source};
@@ -63,73 +62,6 @@ pub(crate) struct Chosen {
     pub misplaced: f64,
     pub tilt: f64,
     pub tilt_at_most: f64,
-}
-
-/// Where a cell was published.
-#[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
-pub struct Origin<'release> {
-    /// Its release, or the answer to a question.
-    pub release: &'release Manifest,
-    /// Its table.
-    pub table: &'release str,
-    /// The keys of its labels.
-    pub keys: &'release [Dimension],
-    /// `people`, or the name of a sum.
-    pub column: &'release str,
-    /// How well phones were seen in the release that it is compared with, on whose basis it is then stated.
-    pub(crate) compared_with: Option<Density>,
-    /// What the operator's independent counts say of the errors.
-    pub(crate) calibration: Calibration,
-    pub(crate) is_legacy: bool,
-    /// Read once for all cells of a table.
-    errors: Option<ReleaseErrors>,
-}
-
-impl<'release> Origin<'release> {
-    /// A column of a table.
-    #[must_use]
-    pub fn new(
-        release: &'release Manifest,
-        table: &'release str,
-        keys: &'release [Dimension],
-        column: &'release str,
-    ) -> Self {
-        Self {
-            release,
-            table,
-            keys,
-            column,
-            compared_with: None,
-            calibration: Calibration::default(),
-            is_legacy: is_legacy(release),
-            errors: ReleaseErrors::of(release),
-        }
-    }
-
-    /// The label of a cell in a key.
-    pub(crate) fn label<'cell>(&self, cell: &'cell Cell, key: Dimension) -> Option<&'cell str> {
-        Some(&cell.labels[self.keys.iter().position(|other| *other == key)?])
-    }
-
-    /// A source for each combination of a cell's labels in the chosen keys.
-    pub(crate) fn source(
-        &self,
-        cause: Source,
-        cell: &Cell,
-        is_chosen: impl Fn(Dimension) -> bool,
-    ) -> Source {
-        let labels = self.keys.iter().zip(&cell.labels).filter(|(key, _)| is_chosen(**key));
-        labels.fold(cause, |source, (key, label)| source.of(key.name()).of(label))
-    }
-
-    pub(crate) fn noise(&self, cell: &Cell) -> Source {
-        self.source(
-            Source::noise().of(&self.release.id).of(self.table).of(self.column),
-            cell,
-            |_| true,
-        )
-    }
 }
 
 impl Model {
@@ -231,10 +163,6 @@ fn with_error_of_weights(quantity: Quantity, origin: &Origin<'_>, cell: &Cell) -
             origin.source(Source::named("sample"), cell, |key| key != Dimension::Day),
             sampling,
         )
-}
-
-pub(crate) fn is_place(key: Dimension) -> bool {
-    key.level().is_some() || key.is_zone()
 }
 
 pub(crate) fn is_site(key: Dimension) -> bool {

@@ -37,6 +37,9 @@ pub const ATTRIBUTES: usize = {
     found
 };
 
+/// The label that a cell has in a dimension, if it has one.
+pub type Bin<'cell> = &'cell dyn Fn(Dimension) -> Option<&'cell str>;
+
 impl Dimension {
     /// The stored attributes of a person, in the order of their bytes.
     pub fn attributes() -> impl Iterator<Item = Self> {

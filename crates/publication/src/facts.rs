@@ -8,6 +8,7 @@ mod locale;
 mod masts;
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::num::NonZeroU32;
 
 use jiff::civil::Date;
 
@@ -266,6 +267,17 @@ impl Manifest {
                 put(entries, VISIT_RULE, &method.rule.name());
                 put(entries, LOG_LACKS, &lacks.join(" "));
             }
+        }
+    }
+}
+
+impl WebMethod {
+    /// Names it in the manifest of a new release.
+    pub fn record_in(&self, manifest: &mut Manifest) {
+        manifest.record(Fact::WebMethod(self));
+        // Place by web keeps the version of the method for stays.
+        if self.rule == VisitRule::Bursts && manifest.inference.is_none() {
+            manifest.method = NonZeroU32::MIN.saturating_add(1);
         }
     }
 }

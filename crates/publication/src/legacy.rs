@@ -6,10 +6,21 @@ mod method_2;
 #[cfg(test)]
 mod tests;
 
+use crate::dimension::{Bin, Dimension};
 use crate::manifest::Manifest;
 
 /// From this version of the corrections on, an answer records the masts of its zones.
 pub const FIRST_CORRECTIONS_WITH_ZONES: u32 = 2;
+
+/// A share of a figure: so much, and so much more for each share of unseen trips.
+type Share = [f64; 2];
+
+/// Whether a cell's trips end in another place than they began.
+fn is_between_places(bin: Bin<'_>) -> bool {
+    use Dimension as D;
+    let ends = [(D::OriginLad, D::DestinationLad), (D::Origin, D::Destination)];
+    ends.into_iter().any(|(from, to)| bin(from).zip(bin(to)).is_some_and(|(from, to)| from != to))
+}
 
 /// Whether a release was made before there was one model of errors.
 #[must_use]

@@ -6,6 +6,7 @@
 mod crowds;
 mod of_stays;
 
+pub use crate::dimension::Bin;
 use crate::dimension::bands::{DISTANCES, PASSER};
 use crate::dimension::{ALL, Dimension};
 use crate::estimate::{Estimate, Ratio};
@@ -26,9 +27,6 @@ pub(crate) const METHOD_WITH_ABSENCES: u32 = 4;
 /// working days and on how often phones are used. So workers and commuters are then lower bounds.
 #[doc(hidden)]
 pub const DAYS_TO_FIND_WORKPLACES: usize = 7;
-
-/// The label that a cell has in a dimension, if it has one.
-pub type Bin<'cell> = &'cell dyn Fn(Dimension) -> Option<&'cell str>;
 
 /// Whether most people or rows of a bin are missed, so that its figures are lower bounds.
 fn is_mostly_missed(dimension: Dimension, label: &str) -> bool {

@@ -4,11 +4,9 @@
 //! Measurements: docs/audience-accuracy.md.
 
 use std::collections::BTreeSet;
-use std::num::NonZeroU32;
 
 use serde::{Deserialize, Serialize};
 
-use crate::facts::Fact;
 use crate::manifest::Manifest;
 use crate::range::{Allowance, WebError};
 
@@ -101,15 +99,6 @@ impl WebMethod {
     #[must_use]
     pub fn of(manifest: &Manifest) -> Option<Self> {
         manifest.facts().web_method()
-    }
-
-    /// Names it in the manifest of a new release.
-    pub fn record_in(&self, manifest: &mut Manifest) {
-        manifest.record(Fact::WebMethod(self));
-        // Place by web keeps the version of the method for stays.
-        if self.rule == VisitRule::Bursts && manifest.inference.is_none() {
-            manifest.method = NonZeroU32::MIN.saturating_add(1);
-        }
     }
 
     /// The method and what its log lacks, in a line.

@@ -9,6 +9,7 @@
 mod accuracy;
 pub(crate) mod answer_text;
 mod coarser;
+mod counts;
 mod estimates;
 mod legacy;
 mod markings;

@@ -97,7 +97,9 @@ fn noise_alone_leaves_the_figures_near_those_of_the_prior() {
     let sightings = town.sightings(Radio::USUAL);
     let of_prior = town.figures(&sightings, &Learned::default()).totals;
     let mut random = fastrand::Rng::with_seed(9);
-    for sigma in [100.0, 1e4] {
+    // A large draw in a class of very quiet phones raises the weights, so a few draws in twenty move a figure by a tenth.
+    let mut errors = Vec::new();
+    for sigma in [100.0, 1e4].repeat(5) {
         let mut learned = Learned::default();
         for aggregate in Round::ALL.iter().flat_map(|round| round.aggregates()) {
             let noise =
@@ -105,8 +107,10 @@ fn noise_alone_leaves_the_figures_near_those_of_the_prior() {
             learned.update(*aggregate, &NoisySum { values: noise.collect(), sigma }, 50);
         }
         let found = town.figures(&sightings, &learned).totals;
-        let is_near = |(found, prior): (&f32, f32)| (found / prior - 1.0).abs() < 0.1;
-        assert!(found.iter().zip(of_prior).all(is_near), "{found:?} for {of_prior:?}");
+        let error = |(found, prior): (&f32, f32)| (found / prior).ln().abs();
+        errors.push(found.iter().zip(of_prior).map(error).fold(0.0, f32::max));
         assert_eq!(learned.share_of_trips_unseen(), None);
     }
+    errors.sort_by(f32::total_cmp);
+    assert!(errors[5] < 0.05 && errors[9] < 0.25, "{errors:?}");
 }

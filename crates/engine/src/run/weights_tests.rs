@@ -102,7 +102,7 @@ fn code_lists_stay_the_same_in_a_year_of_one_edition() {
     let both = |period| by_area("presence", &["AL", "SG"], period);
     let one = |period| by_area("presence", &["SG"], period);
     let first = ask(both("2026-10")).unwrap().publication.manifest;
-    assert_eq!(first.codes_hash.keys().collect::<Vec<_>>(), ["area"]);
+    assert_eq!(first.facts().code_lists().into_keys().collect::<Vec<_>>(), ["area"]);
     assert!(first.synthetic);
     ask(both("2026-11")).unwrap();
     let refused = ask(one("2026-12")).unwrap_err();

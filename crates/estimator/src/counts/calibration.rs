@@ -1,46 +1,15 @@
-//! How far the ranges must widen or may narrow, by the error that independent counts show.
-//!
-//! 1. An estimate's variance, in logarithms, is a + f²·b. The part b is the method's, and the factor f is 1 by default.
-//! 2. With ten counts of a kind or more, f is set so that the squared errors over their variances average 1.
-//! 3. It is then raised by Student's t over 1.96, since few counts measure an error only roughly.
-//! 4. The days of one place share its error. So counts of fewer than ten places narrow a range only in proportion.
-//!
-//! No value moves. Example: ten districts have ranges of ± 30 %, nearly all of it the method's, and their counts differ from
-//! the estimates by 7 % in root mean square. Then f is 0.07 / 0.13 × 2.23 / 1.96 = 0.6, and the ranges become ± 17 %.
+//! What independent counts have shown of the method's error. Every estimate of stays and trips reads it.
 
-use std::collections::BTreeSet;
-
-use error::Result;
 use publication::uncertainty::Family;
 use serde::{Deserialize, Serialize};
-
-use super::Count;
-use crate::estimate::Figure;
-use crate::estimator::Estimator;
-use crate::published::{Published, Restricted};
-use crate::quantity::Quantity;
-use crate::{Z95, float};
-
-/// Fewer counts of a kind change no range.
-pub const COUNTS_MIN: usize = 10;
-
-/// Counts have errors of their own, so no agreement shows that the method is better than this.
-const FACTOR_MIN: f64 = 0.25;
-
-/// Beyond this a range says nothing, and the counts are probably of something else.
-const FACTOR_MAX: f64 = 8.0;
-
-/// The kinds of figures that counts can measure, by their names.
-const KINDS: [(&str, Family); 3] =
-    [("visitors", Family::Stays), ("present", Family::Present), ("trips", Family::Trips)];
 
 /// The factor on the method's error for each kind of figure.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Calibration {
-    visitors: f64,
-    present: f64,
-    trips: f64,
+    pub(super) visitors: f64,
+    pub(super) present: f64,
+    pub(super) trips: f64,
 }
 
 impl Default for Calibration {
@@ -50,7 +19,7 @@ impl Default for Calibration {
 }
 
 impl Calibration {
-    const fn uniform(factor: f64) -> Self {
+    pub(super) const fn uniform(factor: f64) -> Self {
         Self { visitors: factor, present: factor, trips: factor }
     }
 
@@ -62,176 +31,4 @@ impl Calibration {
             _ => 1.0,
         }
     }
-}
-
-/// All counts beside their estimates.
-#[derive(Clone, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
-pub struct Check {
-    /// In the order of the counts.
-    pub comparisons: Vec<Comparison>,
-    /// One for each kind that has a count with an estimate.
-    pub kinds: Vec<KindSummary>,
-    /// What they do to the ranges.
-    pub calibration: Calibration,
-}
-
-/// One count beside its estimate.
-#[derive(Clone, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
-pub struct Comparison {
-    /// As it was loaded.
-    #[serde(flatten)]
-    pub count: Count,
-    /// The adults or trips that it stands for.
-    pub counted: f64,
-    /// With the range that it has after the calibration; none unless the releases have it whole.
-    pub estimate: Option<Figure>,
-    /// Whether that range contains the count.
-    pub is_in_range: Option<bool>,
-}
-
-/// What the counts of one kind show.
-#[derive(Clone, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
-pub struct KindSummary {
-    /// `visitors`, `present` or `trips`.
-    pub kind: String,
-    /// Those that have an estimate.
-    pub counts: usize,
-    /// Their different places.
-    pub places: usize,
-    /// The geometric mean of estimate over count.
-    pub estimate_over_count: f64,
-    /// How many lay in their ranges before any calibration.
-    pub in_default_range: usize,
-    /// On the method's error; 1 with too few counts.
-    pub factor: f64,
-}
-
-/// A count that has an estimate, in logarithms.
-struct Sample<'count> {
-    place: &'count str,
-    error: f64,
-    /// The variance of noise, weights and all else that counts do not rescale.
-    fixed_variance: f64,
-    method_variance: f64,
-}
-
-impl Check {
-    /// For a reader who sees all releases.
-    ///
-    /// # Errors
-    /// A fault when a release cannot be read.
-    pub fn of(published: &dyn Published, counts: &[Count]) -> Result<Self> {
-        let without_method = estimates(published, Calibration::uniform(0.0), counts)?;
-        let by_default = estimates(published, Calibration::default(), counts)?;
-        let mut kinds = Vec::new();
-        let [visitors, present, trips] = KINDS.map(|(kind, family)| {
-            let of_kind = counts
-                .iter()
-                .zip(without_method.iter().zip(&by_default))
-                .filter(|(count, _)| count.what.family() == family);
-            let samples: Vec<Sample<'_>> = of_kind
-                .filter_map(|(count, (fixed, whole))| {
-                    Some(Sample::of(count, fixed.as_ref()?, whole.as_ref()?))
-                })
-                .collect();
-            let summary = KindSummary::of(kind, &samples);
-            let factor = summary.factor;
-            kinds.extend((!samples.is_empty()).then_some(summary));
-            factor
-        });
-        let calibration = Calibration { visitors, present, trips };
-        let calibrated = estimates(published, calibration, counts)?;
-        Ok(Self {
-            comparisons: counts.iter().zip(calibrated).map(Comparison::of).collect(),
-            kinds,
-            calibration,
-        })
-    }
-}
-
-fn estimates(
-    published: &dyn Published,
-    calibration: Calibration,
-    counts: &[Count],
-) -> Result<Vec<Option<Quantity>>> {
-    let published = Restricted { published, calibration, created_until: None };
-    let estimator = Estimator::new(&published)?;
-    counts.iter().map(|count| estimator.estimate_for(count)).collect()
-}
-
-impl Comparison {
-    fn of((count, estimate): (&Count, Option<Quantity>)) -> Self {
-        let counted = count.people().round();
-        let estimate =
-            estimate.map(|estimate| Figure::rounded(estimate.value(), estimate.range(), 0));
-        let is_in_range =
-            estimate.map(|figure| figure.low <= counted && figure.high >= Some(counted));
-        Self { count: count.clone(), counted, estimate, is_in_range }
-    }
-}
-
-impl<'count> Sample<'count> {
-    fn of(count: &'count Count, without_method: &Quantity, whole: &Quantity) -> Self {
-        let variance = |estimate: &Quantity| {
-            let [low, high] = estimate.range();
-            ((high / low).ln() / (2.0 * Z95)).powi(2)
-        };
-        Self {
-            place: &count.place,
-            error: (whole.value() / count.people()).ln(),
-            fixed_variance: variance(without_method),
-            method_variance: (variance(whole) - variance(without_method)).max(0.0),
-        }
-    }
-
-    /// Its squared error over its variance.
-    fn surprise(&self, factor: f64) -> f64 {
-        self.error.powi(2) / (self.fixed_variance + factor.powi(2) * self.method_variance)
-    }
-}
-
-impl KindSummary {
-    fn of(kind: &str, samples: &[Sample<'_>]) -> Self {
-        let places = samples.iter().map(|sample| sample.place).collect::<BTreeSet<_>>().len();
-        let mean_error =
-            samples.iter().map(|sample| sample.error).sum::<f64>() / float(samples.len().max(1));
-        // Releases of earlier methods have no part that could be rescaled.
-        let usable: Vec<&Sample<'_>> =
-            samples.iter().filter(|sample| sample.method_variance > 0.0).collect();
-        Self {
-            kind: kind.to_owned(),
-            counts: samples.len(),
-            places,
-            estimate_over_count: (100.0 * mean_error.exp()).round() / 100.0,
-            in_default_range: samples
-                .iter()
-                .filter(|sample| sample.surprise(1.0) <= Z95 * Z95)
-                .count(),
-            factor: if usable.len() < COUNTS_MIN {
-                1.0
-            } else {
-                (100.0 * factor_of(&usable, places)).round() / 100.0
-            },
-        }
-    }
-}
-
-fn factor_of(samples: &[&Sample<'_>], places: usize) -> f64 {
-    let size = float(samples.len());
-    // The mean surprise falls as the factor grows, so the interval is halved.
-    let (mut low, mut high) = (FACTOR_MIN, FACTOR_MAX);
-    for _ in 0..30 {
-        let middle = (low * high).sqrt();
-        let is_too_narrow =
-            samples.iter().map(|sample| sample.surprise(middle)).sum::<f64>() > size;
-        (low, high) = if is_too_narrow { (middle, high) } else { (low, middle) };
-    }
-    // The first terms of Student's t in powers of 1 / n; at ten they give 2.23.
-    let student = Z95 + 2.372 / size + 2.823 / size.powi(2);
-    let measured = (high * student / Z95).min(FACTOR_MAX);
-    let trusted = (float(places) / float(COUNTS_MIN)).min(1.0);
-    (trusted * measured.powi(2) + (1.0 - trusted) * measured.max(1.0).powi(2)).sqrt()
 }

@@ -10,8 +10,9 @@ use super::operator::{DISTRICTS, Operator, Release};
 use crate::Estimator;
 use crate::questions::QuestionEstimator;
 
-/// The visitors of a district for each one who was seen: 1 / √((1 − 0.4²)(1 − 0.4)).
-const FOR_EACH_SEEN: f64 = 1.4086;
+/// The visitors of a district for each one who was seen. Half are workers, who are all seen; each of the others stands for
+/// 1 / √((1 − 0.4²)(1 − 0.4)).
+const FOR_EACH_SEEN: f64 = f64::midpoint(1.0, 1.4086);
 
 fn filters(places: &[&str]) -> Value {
     json!([

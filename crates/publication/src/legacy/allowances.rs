@@ -1,6 +1,6 @@
 //! The allowances with which figures of methods 3 and 4 were published. They are empirical, and no 95 % intervals.
 
-use super::method_2;
+use super::{Share, is_between_places, method_2};
 use crate::dimension::bands::STAYERS;
 use crate::dimension::{Dimension, dayparts};
 use crate::estimate::{Estimate, Ratio};
@@ -12,16 +12,6 @@ const MISPLACED: f64 = 0.25;
 
 /// With fewer days, many people's habits do not show.
 const DAYS_TO_SHOW_HABITS: usize = 14;
-
-/// A share of a figure: so much, and so much more for each share of unseen trips.
-pub(super) type Share = [f64; 2];
-
-/// Whether a cell's trips end in another place than they began.
-pub(super) fn is_between_places(bin: Bin<'_>) -> bool {
-    use Dimension as D;
-    let ends = [(D::OriginLad, D::DestinationLad), (D::Origin, D::Destination)];
-    ends.into_iter().any(|(from, to)| bin(from).zip(bin(to)).is_some_and(|(from, to)| from != to))
-}
 
 impl Allowance {
     /// The interval of a figure, widened by its allowances. A figure of websites alone has only that of its log.

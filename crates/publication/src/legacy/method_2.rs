@@ -1,6 +1,6 @@
 //! The allowances with which figures of method 2 were published. Stored answers stay identical, so these never change.
 
-use super::allowances::{Share, is_between_places};
+use super::{Share, is_between_places};
 use crate::dimension::Dimension as D;
 use crate::range::Bin;
 use crate::view::{Measure, View};

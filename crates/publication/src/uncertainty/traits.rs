@@ -1,13 +1,13 @@
 //! What was measured for one figure, and so decides its error. All follows from its labels and its release's facts.
 
-use super::{ErrorModel, Term, Z95};
+mod of_release;
+
+use super::{ErrorModel, Term};
 use crate::dimension::bands::{DWELL, STAYERS};
-use crate::dimension::{ALL, Dimension, Role, dayparts};
+use crate::dimension::{ALL, Bin, Dimension, Role, dayparts};
 use crate::facts::MastCounts;
 use crate::inference::Density;
-use crate::manifest::Manifest;
 use crate::pools::is_pool;
-use crate::range::{Bin, WebError};
 use crate::view::{Measure, View};
 use reference::Level;
 
@@ -147,27 +147,6 @@ pub fn is_band(key: Dimension) -> bool {
 }
 
 impl ReleaseErrors {
-    /// None for a release without stays, and for one with the allowances of an earlier program.
-    #[must_use]
-    pub fn of(manifest: &Manifest) -> Option<Self> {
-        let (inference, facts) = (manifest.inference.as_ref()?, manifest.facts());
-        let web = facts.web_method().map(|method| WebError::of(&method)).unwrap_or_default();
-        Some(Self {
-            model: facts.error_model()?,
-            view: inference.view,
-            density: inference.density(),
-            counts_non_residents: manifest.properties().counts_non_residents(),
-            has_conditions_on_places: manifest.question.as_ref().is_some_and(|question| {
-                let mut keys = question.filters.iter().map(|filter| filter.dimension);
-                !question.selection.is_empty()
-                    || keys.any(|key| !key.partitions_people() && key != Dimension::Day)
-            }),
-            web_deviation: (-(1.0 - web.below).ln()).max(web.above.ln_1p()) / Z95,
-            places: facts.masts_of_places(),
-            zones: facts.masts_of_zones(),
-        })
-    }
-
     /// The same on the basis of a release that it is compared with.
     ///
     /// Each release measures its share of unseen trips anew, with noise and on other days, which would read as a change. The

@@ -4,14 +4,11 @@ use std::fs;
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
-use engine::run::{Partner, Run};
 use error::{Code, Error, Result, io_error};
 use estimator::counts::{Calibration, Check, Count};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use vault::instance::Instance;
-
-use crate::{Database, QuerySession, SnapshotCache};
 
 const COUNTS: &str = "counts.json";
 
@@ -52,27 +49,10 @@ impl StoredCounts {
         read(&self.folder.join(CALIBRATION))
     }
 
-    /// Compares counts with the current releases, and stores both in place of the earlier ones.
-    ///
-    /// # Errors
-    /// A fault when a release cannot be read, or a file cannot be written.
-    pub fn replace(&self, run: &Run<'_>, counts: &[Count]) -> Result<Check> {
-        let cache = SnapshotCache::default();
-        let session =
-            QuerySession::open(run, &cache, (Database::Released, None), Partner::operator())?;
-        let check = Check::of(&session.published()?, counts)?;
-        write(&self.folder.join(COUNTS), &check)?;
-        write(&self.folder.join(CALIBRATION), &check.calibration)?;
-        Ok(check)
-    }
-
-    /// The same for the stored counts, after the releases have changed. Without any, nothing is written.
-    ///
-    /// # Errors
-    /// As [`Self::replace`].
-    pub fn compare_again(&self, run: &Run<'_>) -> Result<Check> {
-        let counts = self.counts()?;
-        if counts.is_empty() { Ok(Check::default()) } else { self.replace(run, &counts) }
+    /// Stores a comparison in place of the earlier one.
+    pub(crate) fn store(&self, check: &Check) -> Result<()> {
+        write(&self.folder.join(COUNTS), check)?;
+        write(&self.folder.join(CALIBRATION), &check.calibration)
     }
 }
 

@@ -234,7 +234,7 @@ fn census_areas_come_from_their_offices_files_and_name_the_columns() {
     assert!(is_near(&own[0]["people"], 2_000) && is_near(&own[1]["people"], 1_000), "{own:?}");
     let leith = rows(&world, "SELECT level, parent, region FROM dim_area WHERE name = 'Leith'");
     assert_eq!(leith, [json!({ "level": "msoa", "parent": "S12000036", "region": "S92000003" })]);
-    // The file's ranges allow for the masts that small places share.
+    // The file's ranges allow for more than the noise.
     let policy = world.path("data/policy/policy.toml");
     let text = fs::read_to_string(&policy).unwrap();
     fs::write(
@@ -248,12 +248,9 @@ fn census_areas_come_from_their_offices_files_and_name_the_columns() {
     world.data(&["release", "run", "visitors", "--period", "2026-10"]);
     let largest = &rows(
         &world,
-        "SELECT people, people_range_lo AS lo FROM released.visitors WHERE segment = 'resident' ORDER BY 1 DESC LIMIT 1",
+        "SELECT people, people_lo, people_range_lo AS lo FROM released.visitors WHERE segment = 'resident' ORDER BY 1 DESC LIMIT 1",
     )[0];
-    assert!(
-        largest["lo"].as_f64().unwrap() < 0.73 * largest["people"].as_f64().unwrap(),
-        "{largest}"
-    );
+    assert!(largest["lo"].as_f64().unwrap() < largest["people_lo"].as_f64().unwrap(), "{largest}");
     // A folder has one system.
     world.refused(
         &["zones", "geography", "zones.geojson", "--sector", "DataZone", "--country", "DataZone:1"],

@@ -90,10 +90,21 @@ pub fn have_the_numbers_of_the_route(data: &Path, serving: &Serving) -> BTreeSet
                 let answer = get(serving, "olga", &query, JSON).json();
                 // A page of the daily series cannot know the footfall that gives a crowd its size.
                 let is_footfall = |release: &Value| text(release).starts_with("footfall-");
-                if measure == "present" && items(&answer["releases"]).any(is_footfall) {
+                // Nor can any page be held within a whole that another product has.
+                let is_held = items(&answer["corrections"])
+                    .any(|step| step["name"] == "part_and_whole")
+                    && items(&answer["releases"]).count() > 1;
+                if is_held || measure == "present" && items(&answer["releases"]).any(is_footfall) {
                     let (on_page, sized) = (figure[1].as_f64(), &answer["estimates"][0]);
-                    assert!(on_page <= sized["high"].as_f64(), "{figure} and {answer}");
-                    assert!(sized["low"].as_f64() <= figure[2].as_f64(), "{figure} and {answer}");
+                    let end = |number: Option<f64>| number.unwrap_or(f64::INFINITY);
+                    assert!(
+                        scale * end(on_page) <= end(sized["high"].as_f64()),
+                        "{figure} and {answer}"
+                    );
+                    assert!(
+                        end(sized["low"].as_f64()) <= scale * end(figure[2].as_f64()),
+                        "{figure} and {answer}"
+                    );
                     continue;
                 }
                 for (end, key) in ["value", "low", "high"].into_iter().enumerate() {
