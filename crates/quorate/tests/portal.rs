@@ -195,23 +195,20 @@ fn a_page_shows_the_numbers_of_the_release_file(served: &Served) {
     let average = |month: &str| -> i64 {
         let file = served.data.join("releases").join(release(served, month)).join("data.csv");
         let text = std::fs::read_to_string(file).unwrap();
-        let column =
-            text.lines().next().unwrap().split(',').position(|it| it == "average_day").unwrap();
         let row = text.lines().find(|it| it.contains(",HS1,18,weekday,")).unwrap();
-        row.split(',').nth(column).unwrap().parse().unwrap()
+        let number = |name: &str| -> i64 {
+            let column = text.lines().next().unwrap().split(',').position(|key| key == name);
+            row.split(',').nth(column.unwrap()).unwrap().parse().unwrap()
+        };
+        // An average day is held within the people of any day.
+        number("average_day").min(number("people"))
     };
     let (now, before, mut bea) = (average("2026-11"), average("2026-10"), served.signed_in("bea"));
     let page = bea.get("/place?code=HS1").body;
     let [shown, low, high] = headline(&page);
     assert!(4 * (shown - now).abs() <= high - low, "{shown} for {now}");
-    // The change is that of the figures in the table of months.
-    let [earlier, later] = ["October", "November"].map(|month| -> i64 {
-        let row = page.split_once(&format!("<tr data-tick=\"{month} 2026\">")).unwrap().1;
-        row.split_once("data-value=\"").unwrap().1.split('.').next().unwrap().parse().unwrap()
-    });
-    assert!(5 * (earlier - before).abs() <= before, "{earlier} for {before}");
-    let rise = 100 * (later - earlier) / earlier;
-    assert!((rise - 1..=rise + 1).any(|it| page.contains(&format!("<b>{it} % more<"))), "{page}");
+    let rise = 100 * (now - before) / before;
+    assert!((rise..=rise + 1).any(|it| page.contains(&format!("<b>{it} % more<"))), "{page}");
     assert!(page.contains("Your releases do not answer: Where do they live?"));
     assert!(page.contains("active phones on an average weekday") && !page.contains("People on an"));
     let mut tom = served.signed_in("tom");

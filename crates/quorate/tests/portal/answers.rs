@@ -27,15 +27,17 @@ pub fn a_chart_downloads_its_numbers_and_two_places_share_it(served: &Served) {
         assert_eq!((saved.len(), of_first), (lines, published), "{chart}");
         for row in numbers {
             let own = released(row);
-            assert_eq!(
-                [&row["average_day"], &row["interval_low"]],
-                [&own["average_day"], &own["average_day_lo"]]
-            );
+            let number = |row: &Row, column: &str| row[column].parse::<f64>().unwrap();
+            let [value, low, high] =
+                ["average_day", "interval_low", "interval_high"].map(|column| number(row, column));
+            let [measured, measured_low, measured_high] =
+                ["", "_lo", "_hi"].map(|end| number(&own, &format!("average_day{end}")));
+            // One day was loaded, so noise may put its average above the people of any day, to whom it is then held.
+            let held = measured.min(number(&own, "people")) / measured;
+            let is_near = |shown: f64, right: f64| (shown - held * right).abs() <= 1.0;
+            assert!(is_near(value, measured) && is_near(low, measured_low), "{row:?} {own:?}");
             // A release's upper end also allows for clipping, which an estimate has in its range.
-            let [value, high, released_high] =
-                [&row["average_day"], &row["interval_high"], &own["average_day_hi"]]
-                    .map(|text| text.parse::<f64>().unwrap());
-            assert!(value < high && high <= released_high + 1.0, "{row:?}");
+            assert!(value < high && high <= measured_high + 1.0, "{row:?}");
         }
     }
     assert_eq!(bea.get("/place?code=HS1&csv=nothing").status, 404);

@@ -57,7 +57,7 @@ fn ten_counts_that_disagree_widen_the_ranges_and_nine_change_nothing() {
     // A file with one bad line changes nothing.
     let table = "name,what,place,period,count\nMall,visitors,LS1,2026-03-07,500\nGate,entries,LS1,2026-03-07,900\n";
     fs::write(world.path("counts.csv"), table).unwrap();
-    let error = world.refused(&["counts", "load", "counts.csv"], 1, "I46");
+    let error = world.refused(&["counts", "load", "counts.csv"], 1, "I34");
     assert!(error.contains("line 3") && error.contains("entries and not people"), "{error}");
     assert_eq!(figure()[2], higher);
 
