@@ -312,8 +312,7 @@ fn each_product_draws_its_pictures() {
         ("place_web", &["Map of the index by category"]),
         ("profiles", &["Index by gender and age"]),
     ] {
-        // Nobody here has more than 16 cells, and with a bound for everybody's the noise would hide most.
-        let operator = operator(product, |it| it.replace("bound = 128", "bound = 16")).unwrap();
+        let operator = operator(product, |it| it).unwrap();
         let made = operator.run().product(product, "2026-10".parse().unwrap()).unwrap();
         let page = fs::read_to_string(made.publication.path.join("report.html")).unwrap();
         assert!(titles.iter().all(|it| page.contains(it)), "{product}");
