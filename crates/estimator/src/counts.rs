@@ -8,6 +8,7 @@ mod calibration;
 mod check;
 
 use std::collections::BTreeMap;
+use std::hash::Hash;
 
 use error::Result;
 use jiff::ToSpan;
@@ -31,7 +32,7 @@ use crate::request::{Request, When, far_end_of, refusal};
 const WEEKS_AROUND: i32 = 4;
 
 /// What a count counts.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum What {
@@ -99,11 +100,11 @@ impl Count {
         self.count * self.people_per_unit
     }
 
-    /// Whether another has the same counter, place and time, and so replaces it.
+    /// Its counter, place and time. A later count with the same ones replaces it.
     #[must_use]
-    pub fn is_same_as(&self, other: &Self) -> bool {
-        (&self.name, self.what, &self.place, &self.from, &self.period, self.hour)
-            == (&other.name, other.what, &other.place, &other.from, &other.period, other.hour)
+    pub fn key(&self) -> impl Eq + Hash + use<> {
+        let Self { name, what, place, from, period, hour, .. } = self.clone();
+        (name, what, place, from, period, hour)
     }
 
     /// The request for its place and days.
@@ -134,7 +135,7 @@ impl Count {
                 "an attendance or a headcount is of one date"
             }
             _ if self.hour.is_some() != (self.what == What::Present) => {
-                "a headcount has an hour, and no other count has"
+                "a headcount has an hour, and a count of different people has none"
             }
             _ if self.from.is_some() && self.what.family() != Family::Trips => {
                 "only trips and vehicles come `from` a place"

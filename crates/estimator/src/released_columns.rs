@@ -206,7 +206,7 @@ impl Estimator<'_> {
             estimates.figures.extend(estimate.figure().map(|figure| (estimate.labels, figure)));
         }
         // No request has the row `any`, which is the whole of the others.
-        for key in table.keys().iter().filter(|key| !is_share && key.level().is_none()) {
+        for key in table.keys().iter().filter(|_| !is_share) {
             let is_selected =
                 selection.iter().all(|(other, labels)| other != key || labels.contains(&ANY));
             if is_selected && table.labels(*key)?.iter().any(|label| label == ANY) {

@@ -137,7 +137,7 @@ impl From<ErrorModel> for BTreeMap<Term, f64> {
 impl ErrorModel {
     /// That of new releases, as `cargo xtask estimates fit` prints it.
     pub const BUILT_IN: Self =
-        Self([0.03, 0.08, 0.32, 0.10, 0.12, 0.52, 0.31, 0.46, 0.48, 0.20, 0.68, 0.38, 0.64]);
+        Self([0.03, 0.08, 0.33, 0.10, 0.14, 0.37, 0.24, 0.51, 0.49, 0.30, 0.52, 0.42, 0.74]);
 
     /// The same with so many times the errors that independent counts can measure. They say nothing of bands and hours.
     #[must_use]

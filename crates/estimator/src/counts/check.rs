@@ -1,6 +1,7 @@
 //! How far the ranges must widen or may narrow, by the error that independent counts show.
 //!
 //! 1. An estimate's variance, in logarithms, is a + f²·b. The part b is the method's, and the factor f is 1 by default.
+//!    A count that lies far from all others of its kind is an outlier, such as that of a blocked sensor, and has no say.
 //! 2. With ten counts of a kind or more, f is set so that the squared errors over their variances average 1.
 //! 3. It is then raised by Student's t over 1.96, since few counts measure an error only roughly.
 //! 4. The days of one place share its error. So counts of fewer than ten places narrow a range only in proportion.
@@ -29,6 +30,13 @@ const FACTOR_MIN: f64 = 0.25;
 
 /// Beyond this a range says nothing, and the counts are probably of something else.
 const FACTOR_MAX: f64 = 8.0;
+
+/// An outlier's error differs from the median one by so many standard deviations: those of its default range, or those
+/// that the counts show if these are larger. A place that the method gets badly wrong stays within it.
+const OUTLIER_DEVIATIONS: f64 = 6.0;
+
+/// A normal distribution's standard deviation over its median absolute deviation.
+const DEVIATIONS_OF_MEDIAN: f64 = 1.4826;
 
 /// The kinds of figures that counts can measure, by their names.
 const KINDS: [(&str, Family); 3] =
@@ -59,6 +67,8 @@ pub struct Comparison {
     pub estimate: Option<Figure>,
     /// Whether that range contains the count.
     pub is_in_range: Option<bool>,
+    /// Whether it lies so far from the others of its kind that it has no say in the ranges.
+    pub is_outlier: bool,
 }
 
 /// What the counts of one kind show.
@@ -67,7 +77,7 @@ pub struct Comparison {
 pub struct KindSummary {
     /// `visitors`, `present` or `trips`.
     pub kind: String,
-    /// Those that have an estimate.
+    /// Those that have an estimate, and are no outliers.
     pub counts: usize,
     /// Their different places.
     pub places: usize,
@@ -80,7 +90,10 @@ pub struct KindSummary {
 }
 
 /// A count that has an estimate, in logarithms.
+#[derive(Clone, Copy)]
 struct Sample<'count> {
+    /// Among all counts.
+    position: usize,
     place: &'count str,
     error: f64,
     /// The variance of noise, weights and all else that counts do not rescale.
@@ -96,30 +109,54 @@ impl Check {
     pub fn of(published: &dyn Published, counts: &[Count]) -> Result<Self> {
         let without_method = estimates(published, Calibration::uniform(0.0), counts)?;
         let by_default = estimates(published, Calibration::default(), counts)?;
-        let mut kinds = Vec::new();
+        let mut samples = Vec::new();
+        for (position, (count, estimates)) in
+            counts.iter().zip(without_method.iter().zip(&by_default)).enumerate()
+        {
+            if let (Some(fixed), Some(whole)) = estimates {
+                samples.push(Sample::of(position, count, fixed, whole));
+            }
+        }
+        let (mut kinds, mut outliers) = (Vec::new(), BTreeSet::new());
         let [visitors, present, trips] = KINDS.map(|(kind, family)| {
-            let of_kind = counts
-                .iter()
-                .zip(without_method.iter().zip(&by_default))
-                .filter(|(count, _)| count.what.family() == family);
-            let samples: Vec<Sample<'_>> = of_kind
-                .filter_map(|(count, (fixed, whole))| {
-                    Some(Sample::of(count, fixed.as_ref()?, whole.as_ref()?))
-                })
-                .collect();
-            let summary = KindSummary::of(kind, &samples);
+            let is_of_kind = |sample: &&Sample<'_>| counts[sample.position].what.family() == family;
+            let mut of_kind: Vec<Sample<'_>> = samples.iter().filter(is_of_kind).copied().collect();
+            outliers.extend(outliers_of(&of_kind));
+            of_kind.retain(|sample| !outliers.contains(&sample.position));
+            let summary = KindSummary::of(kind, &of_kind);
             let factor = summary.factor;
-            kinds.extend((!samples.is_empty()).then_some(summary));
+            kinds.extend((!of_kind.is_empty()).then_some(summary));
             factor
         });
         let calibration = Calibration { visitors, present, trips };
         let calibrated = estimates(published, calibration, counts)?;
-        Ok(Self {
-            comparisons: counts.iter().zip(calibrated).map(Comparison::of).collect(),
-            kinds,
-            calibration,
-        })
+        let mut comparisons: Vec<Comparison> =
+            counts.iter().zip(calibrated).map(Comparison::of).collect();
+        for position in outliers {
+            comparisons[position].is_outlier = true;
+        }
+        Ok(Self { comparisons, kinds, calibration })
     }
+}
+
+/// The positions of the outliers among the counts of a kind, by Hampel's rule. Counts that are all off alike are none.
+fn outliers_of(samples: &[Sample<'_>]) -> Vec<usize> {
+    let middle = median(samples.iter().map(|sample| sample.error));
+    let distance = |sample: &Sample<'_>| (sample.error - middle).abs();
+    let spread = DEVIATIONS_OF_MEDIAN * median(samples.iter().map(distance));
+    let is_outlier = |sample: &&Sample<'_>| {
+        let by_default = (sample.fixed_variance + sample.method_variance).sqrt();
+        distance(sample) > OUTLIER_DEVIATIONS * spread.max(by_default)
+    };
+    samples.iter().filter(is_outlier).map(|sample| sample.position).collect()
+}
+
+/// Zero of no numbers.
+fn median(numbers: impl Iterator<Item = f64>) -> f64 {
+    let mut sorted: Vec<f64> = numbers.collect();
+    sorted.sort_by(f64::total_cmp);
+    let middle = [sorted.len().saturating_sub(1) / 2, sorted.len() / 2];
+    middle.iter().filter_map(|position| sorted.get(*position)).sum::<f64>() / 2.0
 }
 
 fn estimates(
@@ -139,17 +176,23 @@ impl Comparison {
             estimate.map(|estimate| Figure::rounded(estimate.value(), estimate.range(), 0));
         let is_in_range =
             estimate.map(|figure| figure.low <= counted && figure.high >= Some(counted));
-        Self { count: count.clone(), counted, estimate, is_in_range }
+        Self { count: count.clone(), counted, estimate, is_in_range, is_outlier: false }
     }
 }
 
 impl<'count> Sample<'count> {
-    fn of(count: &'count Count, without_method: &Quantity, whole: &Quantity) -> Self {
+    fn of(
+        position: usize,
+        count: &'count Count,
+        without_method: &Quantity,
+        whole: &Quantity,
+    ) -> Self {
         let variance = |estimate: &Quantity| {
             let [low, high] = estimate.range();
             ((high / low).ln() / (2.0 * Z95)).powi(2)
         };
         Self {
+            position,
             place: &count.place,
             error: (whole.value() / count.people()).ln(),
             fixed_variance: variance(without_method),

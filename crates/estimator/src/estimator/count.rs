@@ -3,15 +3,17 @@
 use std::collections::{BTreeSet, HashMap};
 
 use error::Result;
-use publication::dimension::Dimension;
+use publication::dimension::{Dimension, dayparts};
+use publication::legacy::is_legacy;
 use publication::{ANY, Manifest};
 
 use super::all_partners::AllPartners;
 use super::visitors::Division;
 use super::{Estimator, Layout};
+use crate::calendar::measured_days;
 use crate::estimate::{Answer, Estimate, State, Support, mean};
 use crate::float;
-use crate::measure::{OverDays, Unit};
+use crate::measure::{OverDays, Unit, VISITORS};
 use crate::model::{Origin, is_place};
 use crate::published::{Basis, Cell, hides_only_small_cells};
 use crate::request::{Filter, Request, When, are_alike};
@@ -78,13 +80,45 @@ impl<'published> Estimator<'published> {
             .map(|partners| partners.are_whole(groups.iter().map(|(_, parts)| &parts[..])))
             .unwrap_or_default();
         let lies_in_pools = is_of_pairs && self.lies_partly_in_pools(request, newest)?;
+        // An authority's visitors include those of its people who visit another of its districts. A table by home
+        // authority cannot tell them from those who stayed at home.
+        let lacks_own_people = *request.measure == VISITORS
+            && !is_legacy(newest.release)
+            && newest.keys_to_add(request).contains(&Dimension::Lad);
+        let parts_of_sum = if is_of_pairs { self.parts_of_sum(request, newest)? } else { None };
         for (position, (labels, parts)) in groups.into_iter().enumerate() {
             let has_every_partner = are_whole.get(position) == Some(&true);
-            let mut sum = add_up(request, newest, &found, has_every_partner, labels, parts);
-            sum.lacks_parts |= lies_in_pools && !has_every_partner;
+            let has_all_pairs =
+                has_every_partner || hides_nothing(newest) || parts_of_sum == Some(parts.len());
+            let mut sum = add_up(request, newest, &found, has_all_pairs, labels, parts);
+            sum.lacks_parts |= lies_in_pools && !has_every_partner || lacks_own_people;
             answer.estimates.push(sum);
         }
         Ok(Some(answer))
+    }
+
+    /// How many cells a whole sum from a table of pairs has; none if that is not known. Hidden cells have no row, and a
+    /// reader of few places may see no row of a label, so the labels are not taken from the rows alone.
+    fn parts_of_sum(&self, request: &Request, layout: &Layout<'_>) -> Result<Option<usize>> {
+        let mut parts =
+            summed_filters(request, layout).iter().map(|filter| filter.labels.len()).product();
+        for key in layout.keys_to_add(request) {
+            if is_place(key) {
+                return Ok(None);
+            }
+            let shown = layout.labels(key)?;
+            let is_shown = |hour: u8| shown.iter().any(|part| dayparts::holds(part, hour));
+            parts *= match key {
+                Dimension::Daypart if !(0..24).all(is_shown) => return Ok(None),
+                Dimension::DayType => {
+                    let calendar = self.published.calendar();
+                    let days = measured_days(layout.release).into_iter();
+                    days.map(|day| calendar.is_free(day)).collect::<BTreeSet<_>>().len()
+                }
+                _ => key.words().len().max(shown.len()),
+            };
+        }
+        Ok(Some(parts))
     }
 
     /// Whether a request adds up all pairs with a far end, which some near ends may have only within a pool.
@@ -273,7 +307,7 @@ fn add_up(
     request: &Request,
     layout: &Layout<'_>,
     found: &BTreeSet<(Dimension, String)>,
-    has_every_partner: bool,
+    has_all_pairs: bool,
     labels: Vec<String>,
     mut parts: Vec<Estimate>,
 ) -> Estimate {
@@ -293,9 +327,7 @@ fn add_up(
         filter.labels.iter().any(|label| !found.contains(&(filter.key, label.clone())))
     };
     let lacks_label = summed.iter().filter(is_needed).any(is_absent);
-    let mut lacks_pairs = layout.is_of_pairs()
-        && !has_every_partner
-        && !has_all_pairs(layout, &added, &summed, parts.len());
+    let mut lacks_pairs = layout.is_of_pairs() && !has_all_pairs;
     if lacks_pairs && let Some(hidden) = hidden_pairs(request, layout, parts.len()) {
         parts.extend(hidden);
         lacks_pairs = false;
@@ -333,23 +365,8 @@ fn hidden_pairs(request: &Request, layout: &Layout<'_>, published: usize) -> Opt
     (is_whole_table && hidden <= published).then(|| vec![small; hidden])
 }
 
-/// Whether a sum from a table of pairs has all its cells. Hidden ones have no row, so they are counted.
-fn has_all_pairs(
-    layout: &Layout<'_>,
-    added: &[Dimension],
-    summed: &[Filter],
-    parts: usize,
-) -> bool {
-    let hides_nothing = layout.record().is_some_and(|record| {
+fn hides_nothing(layout: &Layout<'_>) -> bool {
+    layout.record().is_some_and(|record| {
         record.cells_released + record.cells_missing >= record.cells_in_code_list
-    });
-    let labels_of = |key: &Dimension| {
-        if is_place(*key) { None } else { layout.labels(*key).ok().map(|labels| labels.len()) }
-    };
-    let expected: Option<usize> = added
-        .iter()
-        .map(labels_of)
-        .chain(summed.iter().map(|filter| Some(filter.labels.len())))
-        .product();
-    hides_nothing || expected == Some(parts)
+    })
 }

@@ -18,8 +18,8 @@ use super::catchment::Homes;
 use super::ratios::{Rest, unguarded_percentages};
 use super::{Estimator, Layout};
 use crate::correction::Correction;
-use crate::estimate::Estimate;
-use crate::measure::{PEOPLE, Residents, Unit, VISITORS};
+use crate::estimate::{Answer, Estimate};
+use crate::measure::{PEOPLE, RESIDENTS, Residents, Unit, VISITORS};
 use crate::request::{Request, When};
 
 /// A table that divides the people of each place by one key.
@@ -98,17 +98,15 @@ impl<'published> Estimator<'published> {
             return Ok(Vec::new());
         };
         let place_key = layout.keys()[position];
-        let segment_key = match place_key {
-            Dimension::PresentIn => Dimension::Segment,
-            Dimension::Zone => Dimension::ZoneSegment,
-            _ => return Ok(Vec::new()),
-        };
+        if ![Dimension::PresentIn, Dimension::Zone].contains(&place_key) {
+            return Ok(Vec::new());
+        }
         let mut of_places = request
             .without(|key| key != place_key)
             .by(place_key)
             .during(When::Month(layout.release.period.parse()?));
         of_places.basis = layout.basis;
-        let sums = self.count(&of_places.clone().only(segment_key, STAYERS), None)?;
+        let sums = self.residents_and_visitors(&of_places, place_key)?;
         let Some(sums) = sums.filter(|sums| {
             sums.basis == layout.basis && sums.releases[0].days() == layout.release.days()
         }) else {
@@ -135,6 +133,42 @@ impl<'published> Estimator<'published> {
             }
         }
         Ok(sums.releases.into_iter().filter(|release| release.id != layout.release.id).collect())
+    }
+
+    /// The people of each place as the sum of its segments, or else of its residents and its footfall.
+    fn residents_and_visitors(
+        &self,
+        of_places: &Request,
+        place_key: Dimension,
+    ) -> Result<Option<Answer<'published>>> {
+        let segment_key =
+            if place_key.is_zone() { Dimension::ZoneSegment } else { Dimension::Segment };
+        let of_segments = self.count(&of_places.clone().only(segment_key, STAYERS), None)?;
+        if of_segments.is_some() || place_key.is_zone() {
+            return Ok(of_segments);
+        }
+        let mut of_homes = of_places.without(|_| true).of(&RESIDENTS).by(Dimension::District);
+        if let Some(places) = of_places.labels_of(place_key) {
+            of_homes = of_homes.only(Dimension::District, places);
+        }
+        let visitors = self.count(&of_places.clone().of(&VISITORS), None)?;
+        let Some((mut sums, residents)) = visitors.zip(self.count(&of_homes, None)?) else {
+            return Ok(None);
+        };
+        if !sums.releases[0].properties().counts_non_residents() || sums.basis != residents.basis {
+            return Ok(None);
+        }
+        let published = residents.estimates.into_iter().filter(|home| home.published().is_some());
+        let mut of_place: BTreeMap<Vec<String>, Estimate> =
+            published.map(|home| (home.labels.clone(), home)).collect();
+        let add_residents = |visitors: Estimate| {
+            let residents = of_place.remove(&visitors.labels)?;
+            visitors.published()?;
+            Some(Estimate::sum(visitors.labels.clone(), vec![residents, visitors]))
+        };
+        sums.estimates = sums.estimates.into_iter().filter_map(add_residents).collect();
+        sums.releases.extend(residents.releases);
+        Ok(Some(sums))
     }
 
     /// Scales the cells without residents to the visitors of their place, where those are published. Returns the

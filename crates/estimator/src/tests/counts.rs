@@ -63,6 +63,18 @@ fn ten_counts_give_ranges_their_error_and_nine_change_nothing() {
 }
 
 #[test]
+fn a_blocked_sensor_is_named_and_changes_no_range() {
+    let mut counts: Vec<Count> =
+        LEEDS.iter().map(|place| count(What::Visitors, place, "2026-10-05", 10_500.0)).collect();
+    let sound = Check::of(&leeds(), &counts).unwrap();
+    counts.push(count(What::Visitors, "LS1", "2026-10-06", 40.0));
+    let check = Check::of(&leeds(), &counts).unwrap();
+    assert_eq!(check.calibration, sound.calibration);
+    let outliers = check.comparisons.iter().filter(|comparison| comparison.is_outlier);
+    assert_eq!(outliers.map(|outlier| outlier.counted).collect::<Vec<_>>(), [40.0]);
+}
+
+#[test]
 fn the_days_of_one_place_can_widen_a_range_but_hardly_narrow_it() {
     let usual = after(&[], 0.0).low;
     assert!(after(&["LS1"; 10], 0.6).low < 0.6 * usual);

@@ -3,10 +3,10 @@
 use jiff::civil::{Date, date};
 use publication::dimension::Dimension as D;
 use publication::dimension::bands::STAYERS;
-use publication::first_days;
+use publication::{ANY, View, first_days};
 
 use super::operator::{DISTRICTS, Operator, Release, days};
-use crate::measure::{DAILY_VISITORS, PEOPLE, PRESENT, VISITS};
+use crate::measure::{DAILY_VISITORS, PEOPLE, PRESENT, TRIPS, VISITS};
 use crate::{Against, Correction, Estimate, Estimator, Request, finding, measured_days};
 
 const PLACES: (D, &[&str]) = (D::PresentIn, &DISTRICTS);
@@ -42,6 +42,21 @@ fn a_weighted_sum_keeps_its_value_and_fewer_masts_widen_its_range() {
 }
 
 #[test]
+fn the_people_of_any_place_are_all_seen() {
+    let keys = [(D::PresentIn, &["LU1", ANY][..]), (D::Category, &["News", ANY][..])];
+    let mut release = Release::new("place_web", "2026-10", "1-28").with(&keys, &[], |_| 10_000.0);
+    release.manifest.inference.as_mut().unwrap().view = View::StaySite;
+    let operator = Operator::of([release]).modelled();
+    let estimator = Estimator::new(&operator).unwrap();
+    let estimates = estimator.of_release(&operator.releases[0].manifest).unwrap();
+    let of_news = |place| {
+        let label_of = |key| Some(if key == D::Category { "News" } else { place });
+        estimates.of_table("table0")[0].figure(label_of).unwrap().value
+    };
+    assert!((of_news(ANY) - 10_000.0).abs() < 1.0, "{}", of_news(ANY));
+}
+
+#[test]
 fn people_who_were_seen_get_those_who_were_not() {
     let segments = Release::new("visitors", "2026-10", "1-28").with(
         &[PLACES, (D::Segment, &STAYERS)],
@@ -68,6 +83,31 @@ fn a_place_has_its_residents_and_the_visitors_of_its_footfall() {
         Operator::of([visitors, Release::footfall("2026-10", "1-28", |_, _| 35_000.0)]).modelled();
     let (people, corrections) = stated(&operator.one(&in_place(&PEOPLE, "LU1")));
     assert_eq!((people, corrections.last()), (45_000.0, Some(&Correction::ShareOfFootfall)));
+}
+
+#[test]
+fn so_has_a_place_whose_segments_were_not_measured() {
+    let operator = Operator::of([
+        Release::new("visitors", "2026-10", "1-28").with(&[PLACES], &[], |_| 30_000.0),
+        Release::new("residents", "2026-10", "1-28").with(
+            &[(D::District, &DISTRICTS)],
+            &[],
+            |_| 9_000.0,
+        ),
+        Release::footfall("2026-10", "1-28", |_, _| 35_000.0),
+    ]);
+    let people = operator.modelled().one(&in_place(&PEOPLE, "LU1"));
+    assert_eq!(people.figure().map(|figure| figure.value), Some(44_000.0));
+}
+
+#[test]
+fn a_flow_without_its_weekend_is_a_lower_bound_although_no_row_has_a_weekend() {
+    let ends =
+        [(D::Origin, &["LU1"][..]), (D::Destination, &["LU2"][..]), (D::DayType, &["weekday"][..])];
+    let mut trips = Release::new("trips", "2026-10", "1-28").with(&ends, &["rows"], |_| 5_000.0);
+    trips.manifest.marginals[0].cells_in_code_list = 98;
+    let request = Request::new(&TRIPS).only(D::Origin, ["LU1"]).only(D::Destination, ["LU2"]);
+    assert!(Operator::of([trips]).modelled().one(&request).lacks_parts);
 }
 
 #[test]

@@ -231,7 +231,12 @@ impl<'page> Shelf<'page> {
             return Ok(None);
         }
         for (measure, layout) in offered {
-            let others = || layout.keys().iter().filter(|key| !named.contains(key));
+            // A place's dates give its month, and are nearer to it than the sum of its parts is.
+            let is_by_date_alone = by.is_none() && layout.keys().len() == 2 && anchor.is_some();
+            let is_other = |key: &&Dimension| {
+                !(named.contains(key) || is_by_date_alone && **key == Dimension::Day)
+            };
+            let others = || layout.keys().iter().filter(is_other);
             if !named.iter().chain(&question.needs).all(|key| layout.keys().contains(key))
                 || !others().all(|key| question.at.contains(key))
             {

@@ -7,6 +7,7 @@ use crate::dimension::bands::{DWELL, STAYERS};
 use crate::dimension::{ALL, Bin, Dimension, Role, dayparts};
 use crate::facts::MastCounts;
 use crate::inference::Density;
+use crate::marker::ANY;
 use crate::pools::is_pool;
 use crate::view::{Measure, View};
 use reference::Level;
@@ -163,7 +164,9 @@ impl ReleaseErrors {
     /// Those of a cell's people or of one of its sums, in which so many `customers` were seen.
     #[must_use]
     pub fn traits(&self, measure: Option<Measure>, customers: f64, bin: Bin<'_>) -> Traits {
-        let labels = Labels(ALL.into_iter().filter_map(|key| Some((key, bin(key)?))).collect());
+        // The row `any` is the whole of the others, and names no place.
+        let labels = ALL.into_iter().filter_map(|key| Some((key, bin(key)?)));
+        let labels = Labels(labels.filter(|(_, label)| *label != ANY).collect());
         let family = self.family(measure, &labels);
         let is_of_people_seen = measure.is_none() && family != Family::Present;
         let unseen = self.density.map_or(UNSEEN_UNKNOWN, |density| density.unseen.min(UNSEEN_MAX));
@@ -200,8 +203,8 @@ impl ReleaseErrors {
             }
             View::Stay | View::ZonePresence | View::StaySite => {
                 let is_everybody = !self.has_conditions_on_places
-                    && self.view == View::Stay
-                    && labels.0.iter().all(|(key, _)| key.partitions_people());
+                    && self.view != View::ZonePresence
+                    && labels.0.iter().all(|(key, _)| key.partitions_people() || key.is_of_sites());
                 let is_at_home = labels.is_one_place_twice() == Some(true)
                     && labels.places().any(|(key, _)| is_home(key));
                 let is_always_seen =

@@ -2,13 +2,15 @@
 
 mod file;
 
+use std::collections::HashSet;
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
 
 use clap::Subcommand;
 use engine::run::{Program, Run};
 use error::{Code, Error, Result};
-use estimator::counts::{COUNTS_MIN, Check, Comparison, Count, KindSummary};
+use estimator::Figure;
+use estimator::counts::{COUNTS_MIN, Check, Comparison, Count, KindSummary, What};
 use planning::policy::Policy;
 use query::StoredCounts;
 use vault::instance::Instance;
@@ -30,6 +32,9 @@ pub enum Counts {
         /// CSV or XLSX with the columns name, what, place, period and count. `what` is visitors, attendance, trips, present
         /// (with hour), entries (with `entries_per_visitor`) or vehicles (with `people_per_vehicle`).
         file: PathBuf,
+        /// How to read a date such as 06/10/2026, if no date of the file tells.
+        #[arg(long, value_enum)]
+        dates: Option<file::DateOrder>,
     },
     /// Compare the stored counts with the current estimates.
     Show,
@@ -47,8 +52,8 @@ impl Counts {
         let check = with_run(&instance, &policy, |run| {
             let stored = StoredCounts::of(&instance);
             match self {
-                Self::Load { file } => {
-                    stored.replace(run, &merged(stored.counts()?, file::read(&file, run)?)?)
+                Self::Load { file, dates } => {
+                    stored.replace(run, &merged(stored.counts()?, file::read(&file, dates, run)?)?)
                 }
                 Self::Show => stored.compare_again(run),
                 Self::Remove { name } => stored.replace(run, &without(stored.counts()?, &name)?),
@@ -79,7 +84,8 @@ fn with_run(
 
 /// A count replaces a stored one of the same counter, place and time.
 fn merged(mut stored: Vec<Count>, loaded: Vec<Count>) -> Result<Vec<Count>> {
-    stored.retain(|count| !loaded.iter().any(|other| other.is_same_as(count)));
+    let replaced: HashSet<_> = loaded.iter().map(Count::key).collect();
+    stored.retain(|count| !replaced.contains(&count.key()));
     stored.extend(loaded);
     if stored.len() > COUNTS_MAX {
         return Err(too_many(stored.len()));
@@ -115,21 +121,23 @@ fn describe(check: &Check) -> String {
 }
 
 fn line(comparison: &Comparison) -> String {
-    let Comparison {
-        count: Count { name, place, period, .. }, counted, estimate, is_in_range, ..
-    } = comparison;
-    let estimated = estimate.map_or_else(
-        || "no release has a whole estimate of it".to_owned(),
-        |figure| {
-            let verdict = if *is_in_range == Some(true) { "" } else { ", which misses it" };
-            format!(
-                "estimated {} ({} to {}){verdict}",
-                figure.value,
-                figure.low,
-                figure.high.unwrap_or(figure.value)
-            )
-        },
-    );
+    let Comparison { count: Count { name, what, place, period, .. }, counted, .. } = comparison;
+    let estimated = match (comparison.estimate, what) {
+        (Some(Figure { value, low, high, .. }), _) => {
+            let verdict = match comparison.is_in_range {
+                _ if comparison.is_outlier => ": an outlier, which changes no range; check the counter",
+                Some(true) => "",
+                _ => ", which misses it",
+            };
+            format!("estimated {value} ({low} to {}){verdict}", high.unwrap_or(value))
+        }
+        (None, What::Attendance) => {
+            "not compared: it needs the visits of this date, and of the same day in another week".to_owned()
+        }
+        (None, _) => {
+            "not compared: a figure of this place or of one of these days is hidden, a lower bound or not released".to_owned()
+        }
+    };
     [name, ", ", place, ", ", period, ": counted ", &counted.to_string(), "; ", &estimated, "\n"]
         .concat()
 }

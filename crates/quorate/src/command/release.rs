@@ -176,7 +176,10 @@ impl Release {
             Self::Publish(named) => named.publish(&instance, &policy, output),
             Self::Show { id } => life::show(&instance, &id, output),
             Self::Notices => life::list_notices(&instance, &policy, output),
-            Self::Withdraw(named) => named.withdraw(&instance, &policy, output),
+            Self::Withdraw(named) => {
+                named.withdraw(&instance, &policy, output)?;
+                super::counts::compare_again(&instance, &policy)
+            }
             Self::Run(arguments) => {
                 let period: Period = arguments.period.parse()?;
                 let products: Vec<&str> = match &arguments.product {

@@ -63,4 +63,17 @@ fn ten_counts_that_disagree_widen_the_ranges_and_nine_change_nothing() {
 
     world.data(&["counts", "remove", "Door 0"]);
     assert_eq!(figure(), [value, low, high]);
+
+    // A counter's own export has hours, local dates, and a day on which it was out.
+    let table = "Name,What,Place,Period,Hour,Count,Entries per visitor\nMall,entries,Leeds,07/03/2026,13:00,\"1,200\",2\n\
+                 Mall,entries,Leeds,07/03/2026,14:00,0,2\nMall,entries,Leeds,07/03/2026,15:00,300,2\n\
+                 Mall,entries,Leeds,08/03/2026,13:00,900,2\nMall,entries,Leeds,08/03/2026,14:00,,2\n";
+    fs::write(world.path("counts.csv"), table).unwrap();
+    assert!(
+        world.refused(&["counts", "load", "counts.csv"], 1, "I34").contains("--dates day-first")
+    );
+    let check = world.data(&["counts", "load", "counts.csv", "--dates", "day-first"]);
+    let [.., door, mall] = &check["comparisons"].as_array().unwrap()[..] else { panic!("{check}") };
+    assert!(door["name"] == "Door 9" && mall["counted"] == 750.0, "{check}");
+    assert!(mall["place"] == "E08000035" && mall["period"] == "2026-03-07", "{mall}");
 }
