@@ -22,7 +22,7 @@ import numpy as np
 import pandas as pd
 import truth
 
-# Worlds named `fit-` were looked at when the priors of the model of stays were chosen; `fresh-` ones score the measures.
+# The priors of the model of stays were chosen with the worlds named `fit-`; the `fresh-` ones score the measures.
 WORLDS = {
     "fit-diaries-12": "diaries --events 12 --people 40000 --days 14 --seed 21",
     "fit-diaries-48": "diaries --events 48 --people 30000 --days 7 --seed 22 --coupled",

@@ -68,14 +68,27 @@ impl Layout<'_> {
         let mut better = request.measure.counted().readings.iter().take_while(|reading| {
             (reading.product, reading.column) != (self.reading.product, self.reading.column)
         });
-        let lacks_totals = |division: Division| {
+        let divided = Division::of(request, self).filter(|division| division.has_totals());
+        let scaled = divided
+            .map(|division| division.place_key)
+            .or_else(|| self.place_of_people(request).map(|position| self.keys()[position]));
+        let lacks_totals = |place_key: Dimension| {
             let mut totals =
                 VISITORS.counted().readings.iter().filter(|reading| reading.needs.is_empty());
-            division.has_totals()
-                && totals.any(|reading| is_absent(reading.product, &[division.place_key]))
+            totals.any(|reading| is_absent(reading.product, &[place_key]))
         };
         better.any(|reading| reading.fits(self.keys()) && is_absent(reading.product, self.keys()))
-            || Division::of(request, self).is_some_and(lacks_totals)
+            || scaled.is_some_and(lacks_totals)
+    }
+
+    /// The position of its district or zone, if it has the people of these, whole or by age and gender.
+    fn place_of_people(&self, request: &Request) -> Option<usize> {
+        let is_group = |key: Dimension| key.partitions_people() && !key.is_home();
+        let mut others =
+            (0..self.keys().len()).filter(|position| !is_group(self.keys()[*position]));
+        let position = others.next().filter(|_| others.next().is_none())?;
+        let is_of_place = [Dimension::PresentIn, Dimension::Zone].contains(&self.keys()[position]);
+        (is_of_place && *request.measure == PEOPLE && !is_legacy(self.release)).then_some(position)
     }
 }
 
@@ -88,19 +101,8 @@ impl<'published> Estimator<'published> {
         layout: &Layout<'published>,
         cells: &mut [Estimate],
     ) -> Result<Vec<&'published Manifest>> {
-        let is_group = |key: &Dimension| key.partitions_people() && !key.is_home();
-        let others: Vec<usize> = (0..layout.keys().len())
-            .filter(|position| !is_group(&layout.keys()[*position]))
-            .collect();
-        let (&[position], true) =
-            (&others[..], *request.measure == PEOPLE && !is_legacy(layout.release))
-        else {
-            return Ok(Vec::new());
-        };
+        let Some(position) = layout.place_of_people(request) else { return Ok(Vec::new()) };
         let place_key = layout.keys()[position];
-        if ![Dimension::PresentIn, Dimension::Zone].contains(&place_key) {
-            return Ok(Vec::new());
-        }
         let mut of_places = request
             .without(|key| key != place_key)
             .by(place_key)
