@@ -10,3 +10,4 @@ pub(crate) mod replacement;
 pub(crate) mod subscriber_column;
 pub(crate) mod turnover;
 pub(crate) mod usual_days;
+pub(crate) mod usual_parts;

@@ -1,5 +1,6 @@
 //! Which files a load is about: their mappings and formats, and the month and the days that they bring.
 
+pub(crate) mod companions;
 pub(crate) mod declaration;
 pub(crate) mod deliveries;
 pub(crate) mod delta;

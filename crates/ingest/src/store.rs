@@ -6,6 +6,7 @@
 
 pub(crate) mod logged;
 pub(crate) mod name_dates;
+pub(crate) mod name_parts;
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::fmt::Display;
@@ -118,6 +119,8 @@ pub struct Beside {
     pub deleted: Option<Arc<RoaringTreemap>>,
     /// Its place in a Delta table.
     pub logged: Option<Logged>,
+    /// The file next to it that has its checksum.
+    pub checksum: Option<Object>,
 }
 
 /// What a folder is called whose rows have no value.

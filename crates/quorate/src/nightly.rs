@@ -66,6 +66,7 @@ struct Night<'own> {
     lock: RunLock,
     journal: Journal,
     steps: Vec<Step>,
+    changed: std::collections::BTreeMap<publication::Period, corrections::Changed>,
 }
 
 /// Does what is due at the time of `clock`, or says what that is.
@@ -107,7 +108,8 @@ impl<'own> Night<'own> {
         let is_interrupted = journal.last_run.is_some_and(|it| it.state == RunState::Running);
         let started = clock.now();
         journal.last_run = Some(LastRun { started, finished: None, state: RunState::Running });
-        let mut night = Self { instance, clock, mode, lock, journal, steps: Vec::new() };
+        let (steps, changed) = Default::default();
+        let mut night = Self { instance, clock, mode, lock, journal, steps, changed };
         night.save()?;
         if is_interrupted {
             night.step("resume", |night| Ok(Some(night.did("the last run was interrupted"))));

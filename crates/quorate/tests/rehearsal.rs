@@ -18,8 +18,15 @@ fn an_operator_lives_through_two_month_ends_with_the_default_settings() {
     }
     let (program, folder) =
         (Path::new(env!("CARGO_BIN_EXE_quorate")), tempfile::tempdir().unwrap());
-    let settings =
-        Settings { sims: 6_000, events: 6, pages: 1, seed: 1, few_nights: true, abroad: false };
+    let settings = Settings {
+        sims: 6_000,
+        events: 6,
+        pages: 1,
+        seed: 1,
+        few_nights: true,
+        abroad: false,
+        whole_days: false,
+    };
     let board =
         rehearse(program, Geography::Census, &settings, &folder.path().join("life"), &|_| ())
             .unwrap();

@@ -5,13 +5,16 @@ use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 use std::time::{Duration, SystemTime};
 
+use fastrand::Rng;
 use jiff::ToSpan;
 use jiff::civil::Date;
+use jiff::tz::TimeZone;
 use simulator::score::{CensusGroup, Town, Zoning};
 use simulator::{Market, World};
 
 use crate::Result;
-use crate::script::{FIRST_DAY, KILLED_NIGHT, LATE_DAY, period_of};
+use crate::probes::Probes;
+use crate::script::{FIRST_DAY, KILLED_NIGHT, LATE_DAY, Settings, period_of};
 
 /// The folder in which deliveries arrive, within the rehearsal's.
 pub(crate) const INBOX: &str = "deliveries";
@@ -19,14 +22,32 @@ pub(crate) const INBOX: &str = "deliveries";
 /// The files of every delivery; the marker comes last.
 const IN_EVERY_DELIVERY: [&str; 2] = ["opt_out.csv", "_SUCCESS"];
 
+const MANIFEST: &str = "manifest.txt";
+
+/// How often files miss a collection, and how many.
+const LATE_ONE_NIGHT_IN: usize = 5;
+const LATE_FILES_MAX: usize = 3;
+
 pub(crate) struct Feed {
     dir: PathBuf,
     delivered: BTreeSet<Date>,
+    /// None where each day is one file.
+    probes: Option<Probes>,
+    random: Rng,
+    /// The files that missed the last collection, by their names in a delivery.
+    late: Vec<PathBuf>,
 }
 
 impl Feed {
-    pub fn new(dir: &Path) -> Self {
-        Self { dir: dir.to_owned(), delivered: BTreeSet::new() }
+    pub fn new(dir: &Path, settings: &Settings) -> Result<Self> {
+        let zone = TimeZone::get(if settings.abroad { "Asia/Dhaka" } else { "Europe/London" })?;
+        Ok(Self {
+            dir: dir.to_owned(),
+            delivered: BTreeSet::new(),
+            probes: (!settings.whole_days).then(|| Probes::new(settings.seed, zone)),
+            random: Rng::with_seed(settings.seed),
+            late: Vec::new(),
+        })
     }
 
     pub fn simulate(&self, market: Market, world: &World) -> Result<()> {
@@ -54,35 +75,82 @@ impl Feed {
     }
 
     /// Delivers the days before a night that have not come yet: one folder for each month, and one for the late day.
-    pub fn deliver(&mut self, night: Date) -> Result<()> {
+    ///
+    /// If another night follows at once, some files may miss this one.
+    pub fn deliver(&mut self, night: Date, is_followed: bool) -> Result<()> {
         let written = written_for(night)?;
         if night == KILLED_NIGHT {
-            self.deliver_days(&[LATE_DAY], written)?;
+            self.deliver_days(&[LATE_DAY], written, false)?;
         }
         let past = FIRST_DAY.series(1.day()).take_while(|day| *day < night);
         let due: Vec<Date> =
             past.filter(|day| *day != LATE_DAY && self.delivered.insert(*day)).collect();
+        // Nobody can know yet which files to expect.
+        let may_be_late = is_followed && due.len() == 1 && self.delivered.len() > 2;
         due.chunk_by(|day, next| day.month() == next.month())
-            .try_for_each(|days| self.deliver_days(days, written))
+            .try_for_each(|days| self.deliver_days(days, written, may_be_late))
     }
 
-    fn deliver_days(&self, days: &[Date], written: SystemTime) -> Result<()> {
-        let raw = self.month_dir(days[0]).join("raw");
-        let folder = self.dir.join(INBOX).join(days[0].to_string());
+    /// Puts the records of some days into a folder, with those that came late; returns their names there.
+    fn collect(&mut self, days: &[Date], folder: &Path, may_be_late: bool) -> Result<Vec<PathBuf>> {
+        let (raw, held) = (self.month_dir(days[0]).join("raw"), self.dir.join("simulated/late"));
         let mut names: Vec<PathBuf> = Vec::new();
         for class in ["events", "web"].into_iter().filter(|class| raw.join(class).exists()) {
             fs::create_dir_all(folder.join(class))?;
-            names.extend(days.iter().map(|day| format!("{class}/{day}.parquet").into()));
+            fs::create_dir_all(held.join(class))?;
+            for day in days {
+                let name = PathBuf::from(format!("{class}/{day}.parquet"));
+                if let Some(probes) = &self.probes {
+                    let parts = probes.cut(&raw.join(&name), *day, &folder.join(class))?;
+                    names.extend(parts.iter().map(|part| Path::new(class).join(part)));
+                    fs::remove_file(raw.join(name))?;
+                } else {
+                    fs::rename(raw.join(&name), folder.join(&name))?;
+                    names.push(name);
+                }
+            }
         }
+        let came_late = std::mem::take(&mut self.late);
+        if may_be_late && self.probes.is_some() && self.random.usize(..LATE_ONE_NIGHT_IN) == 0 {
+            let first = self.random.usize(..names.len());
+            let end = names.len().min(first + self.random.usize(1..=LATE_FILES_MAX));
+            self.late = names.drain(first..end).collect();
+        }
+        for name in &self.late {
+            fs::rename(folder.join(name), held.join(name))?;
+            fs::write(folder.join(name).with_extension("parquet.filepart"), "PAR1")?;
+            names.push(name.with_extension("parquet.filepart"));
+        }
+        for name in came_late {
+            fs::rename(held.join(&name), folder.join(&name))?;
+            names.push(name);
+        }
+        if self.probes.is_some() {
+            let listed: Vec<_> = names.iter().map(|name| name.to_string_lossy()).collect();
+            fs::write(folder.join(MANIFEST), listed.join("\n"))?;
+            names.push(MANIFEST.into());
+        }
+        Ok(names)
+    }
+
+    fn deliver_days(
+        &mut self,
+        days: &[Date],
+        written: SystemTime,
+        may_be_late: bool,
+    ) -> Result<()> {
+        let raw = self.month_dir(days[0]).join("raw");
+        let folder = self.dir.join(INBOX).join(days[0].to_string());
+        let mut names = self.collect(days, &folder, may_be_late)?;
         // Customers, cells and public lists are moved, so they come with a month's first delivery only.
         for entry in fs::read_dir(&raw)? {
             let name = entry?.file_name();
             if raw.join(&name).is_file() && IN_EVERY_DELIVERY.iter().all(|own| name != *own) {
+                fs::rename(raw.join(&name), folder.join(&name))?;
                 names.push(name.into());
             }
         }
         for name in names {
-            fs::rename(raw.join(&name), folder.join(&name))?;
             File::open(folder.join(name))?.set_modified(written)?;
         }
         for name in IN_EVERY_DELIVERY {

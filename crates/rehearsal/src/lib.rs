@@ -10,6 +10,7 @@ mod geography;
 mod life;
 mod meter;
 mod partner;
+mod probes;
 mod program;
 mod scoreboard;
 mod script;

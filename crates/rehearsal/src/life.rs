@@ -44,7 +44,7 @@ pub fn rehearse(
     let program = Program::new(program, dir)?;
     let worlds = settings.worlds();
     let map = geography.map(&Town::new(&worlds[0])?, dir)?;
-    let mut feed = Feed::new(dir);
+    let mut feed = Feed::new(dir, settings)?;
     progress("simulating");
     for world in &worlds {
         feed.simulate(settings.market(), world)?;
@@ -59,7 +59,7 @@ pub fn rehearse(
     let mut server = Server::start(&life.program, &mut life.board)?;
     for night in settings.nights() {
         progress(&format!("the night of {night}"));
-        feed.deliver(night)?;
+        feed.deliver(night, settings.nights().any(|next| next.yesterday().ok() == Some(night)))?;
         life.night(night)?;
         if night == FIRST_NIGHT {
             life.add_zone(&worlds[0])?;

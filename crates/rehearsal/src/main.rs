@@ -55,7 +55,11 @@ fn run(arguments: &Arguments) -> Result<()> {
     }
     let earlier = arguments.beside.as_deref().map(read).transpose()?.unwrap_or_default();
     if let Some(other) = earlier.iter().find(|board| {
-        Settings { abroad: arguments.settings.abroad, ..board.settings } != arguments.settings
+        Settings {
+            abroad: arguments.settings.abroad,
+            whole_days: arguments.settings.whole_days,
+            ..board.settings
+        } != arguments.settings
     }) {
         let flags = &other.settings;
         return Err(format!("the scoreboard of --beside is of another world; give {flags}").into());

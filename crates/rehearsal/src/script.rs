@@ -52,6 +52,10 @@ pub struct Settings {
     #[arg(long)]
     #[serde(default)]
     pub abroad: bool,
+    /// One file for each day, as released programs need it, and not one for each probe and interval.
+    #[arg(long)]
+    #[serde(default)]
+    pub whole_days: bool,
 }
 
 impl Settings {
@@ -92,10 +96,14 @@ impl Settings {
 /// As flags.
 impl fmt::Display for Settings {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { sims, events, pages, seed, few_nights, abroad } = self;
+        let Self { sims, events, pages, seed, few_nights, abroad, whole_days } = self;
+        let files = if *whole_days { " --whole-days" } else { "" };
         let abroad = if *abroad { " --abroad" } else { "" };
         let nights = if *few_nights { " --few-nights" } else { "" };
-        write!(out, "--sims {sims} --events {events} --pages {pages} --seed {seed}{nights}{abroad}")
+        write!(
+            out,
+            "--sims {sims} --events {events} --pages {pages} --seed {seed}{nights}{abroad}{files}"
+        )
     }
 }
 

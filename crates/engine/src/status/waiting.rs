@@ -203,6 +203,7 @@ fn of_doubtful_days(vault: &Vault, journal: &Journal) -> Vec<Waiting> {
         let list: Vec<String> = journal.newest_list.iter().map(|path| format!(" {}", quoted(path))).collect();
         let mend = match doubt {
             Doubt::UnknownCells { .. } => "with the right list of cells: `quorate ingest SOURCE`".to_owned(),
+            Doubt::AbsentParts(_) => "deliver these files, in any folder".to_owned(),
             _ => format!("with the whole files: `quorate ingest --replace {days} SOURCE{}`", list.concat()),
         };
         let is_markable = class == "events" && matches!(doubt, Doubt::Places(_));

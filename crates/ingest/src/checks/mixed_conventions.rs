@@ -1,5 +1,7 @@
 //! Detects sources that mix two conventions: each is read correctly alone, but one is misread when they are combined.
 
+use std::collections::BTreeSet;
+
 use error::Code;
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
@@ -10,6 +12,7 @@ use crate::record::calendar::Calendar;
 use crate::record::schema::Kind;
 use crate::sources::discovery::SourceFile;
 use crate::store::name_dates::dates;
+use crate::store::name_parts::PartName;
 use error::{Error, Result};
 
 /// 20 visits are enough to estimate their typical length.
@@ -93,6 +96,43 @@ const NIGHT: u64 = 1_000;
 /// Hours around which a night may be quietest.
 const DEEP_NIGHT: std::ops::RangeInclusive<i64> = 1..=6;
 
+/// Files of intervals show a night if they begin in so many different hours.
+const HOURS_OF_A_DAY: usize = 20;
+
+/// Files that are judged together, under the name of the first.
+struct Together<'file> {
+    first: &'file SourceFile,
+    tally: Tally,
+    hours: BTreeSet<u16>,
+}
+
+/// Each file of whole days alone, and the files of intervals of each mapping together if they cover a day.
+fn whole_days<'file>(
+    files: impl Iterator<Item = (&'file SourceFile, &'file Tally)>,
+) -> Vec<Together<'file>> {
+    let mut all: Vec<Together<'file>> = Vec::new();
+    for (file, tally) in files {
+        let hour = PartName::of(&file.label).and_then(|(_, part)| Some(part.minute? / 60));
+        let is_alike = |other: &Together<'_>| {
+            hour.is_some()
+                && !other.hours.is_empty()
+                && other.first.mapping.name == file.mapping.name
+        };
+        let position = all.iter().position(is_alike).unwrap_or(all.len());
+        if position == all.len() {
+            all.push(Together { first: file, tally: Tally::default(), hours: BTreeSet::new() });
+        }
+        let together = &mut all[position];
+        together.hours.extend(hour);
+        together.tally.span = together.tally.span.or(tally.span);
+        for (sum, rows) in together.tally.by_hour.iter_mut().zip(tally.by_hour) {
+            *sum += rows;
+        }
+    }
+    all.retain(|together| together.hours.is_empty() || together.hours.len() >= HOURS_OF_A_DAY);
+    all
+}
+
 /// Warnings about the clocks of some files: if most people seem to be awake all night, the times may be in another
 /// zone. Each mapping is reported once.
 pub fn doubtful_nights<'file>(
@@ -100,7 +140,7 @@ pub fn doubtful_nights<'file>(
 ) -> Vec<String> {
     let mut told: Vec<&str> = Vec::new();
     let mut doubts = Vec::new();
-    for (file, tally) in files {
+    for Together { first: file, tally, .. } in whole_days(files) {
         let (name, spelling) = (file.mapping.name.as_str(), &file.mapping.spelling);
         let quiet = tally.quiet_hour(NIGHT).and_then(|it| i64::try_from(it).ok());
         let Some((quiet, (first, _))) = quiet.zip(tally.span).filter(|_| !told.contains(&name))

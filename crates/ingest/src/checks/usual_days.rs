@@ -96,6 +96,12 @@ impl<'feed> Judge<'feed> {
     pub fn judge(&mut self, day: Date) -> Result<()> {
         let kind = self.calendar.kind(day);
         let like = self.usual_days(day, |other| other == kind && kind != DayKind::Holiday);
+        // Names tell the cause better than rows do, and show a probe whose people the others see too.
+        if let Some(absent) = self.feed.absent_parts(day, &self.usual_days(day, |_| true), &like) {
+            let check = self.days.entry(day).or_default();
+            (check.doubt, check.basis) = (Some(absent), Basis::Provisional);
+            return Ok(());
+        }
         let free = self.usual_days(day, |other| other != DayKind::Working);
         let (usual, limits) = if like.len() > 1 {
             (like, LIKE)
@@ -139,6 +145,7 @@ impl<'feed> Judge<'feed> {
                     if self.calendar.kind(accepted) == kind { LIKE } else { UNLIKE },
                 )?
                 .is_none()
+            && !self.has_fewer_than_accepted(day, &usual)?
         {
             (doubt, basis) = (None, Basis::AcceptedDay);
         }
@@ -197,6 +204,25 @@ impl<'feed> Judge<'feed> {
                 || check.doubt.is_some() && check.decision == Some(Decision::Accept)
         })?;
         Some(*accepted)
+    }
+
+    /// Whether a day has a smaller share of its usual people than the last day that the operator accepted had of its own.
+    /// Otherwise each day could fall a little below the one before.
+    fn has_fewer_than_accepted(&mut self, day: Date, usual_days: &[Date]) -> Result<bool> {
+        let is_accepted = |(_, check): &(&Date, &DayCheck)| {
+            check.doubt.is_some() && check.decision == Some(Decision::Accept)
+        };
+        let Some((&accepted, _)) = self.days.range(..day).rev().find(is_accepted) else {
+            return Ok(false);
+        };
+        let kind = self.calendar.kind(accepted);
+        let mut before = self.usual_days(accepted, |other| other == kind);
+        if before.is_empty() {
+            before = self.usual_days(accepted, |_| true);
+        }
+        let share = self.profile(&[accepted])?.people / self.profile(&before)?.people.max(1.0);
+        let (found, usual) = (self.profile(&[day])?, self.profile(usual_days)?);
+        Ok(falls_short(found.people, share.min(1.0) * usual.people, LIKE.people))
     }
 
     fn profile(&mut self, days: &[Date]) -> Result<Profile> {

@@ -25,6 +25,7 @@ use crate::sources::side_files::SideFiles;
 use crate::sources::{delta, discovery};
 use crate::store::Stores;
 use crate::store::name_dates;
+use crate::store::name_parts::PartName;
 
 /// What a load takes of its sources.
 pub enum Scope {
@@ -149,7 +150,9 @@ pub fn with_rows(
     for file in files {
         let class = file.mapping.class;
         // An export without a row may lack its header too.
-        if class == Class::Outages && rows::column_names(&file).is_ok_and(|it| it.is_empty()) {
+        if may_be_empty(&file)
+            && (file.bytes == 0 || rows::column_names(&file).is_ok_and(|names| names.is_empty()))
+        {
             empty.push(file);
             continue;
         }
@@ -167,9 +170,7 @@ pub fn with_rows(
         let mut others = full.iter().map(|it| &it.mapping).chain(loaded.iter().map(|it| &it.1));
         others.all(|other| other.name != it.mapping.name)
     };
-    for file in
-        empty.iter().filter(|it| it.mapping.class != Class::Outages && (alone(it) || is_cut(it)))
-    {
+    for file in empty.iter().filter(|it| !may_be_empty(it) && (alone(it) || is_cut(it))) {
         let what = if file.bytes == 0 { "the file is empty" } else { "the file has no rows" };
         let cause = Error::input(Code::I23, what)
             .at(file.path.display())
@@ -177,6 +178,12 @@ pub fn with_rows(
         side_files.set_aside(file.mapping.class, &file.label, cause)?;
     }
     Ok((full, empty.into_iter().map(|it| it.label).collect()))
+}
+
+/// A list of outages may have none, and a probe may have seen nobody in an hour. A day that lacks much is doubted.
+fn may_be_empty(file: &SourceFile) -> bool {
+    let class = file.mapping.class;
+    class == Class::Outages || class.is_of_days() && PartName::has_interval(&file.label)
 }
 
 /// A file with its mapping fitted to the way in which it is written.

@@ -24,7 +24,7 @@ use crate::load::permissions::Taken;
 use crate::mapping::Mapping;
 use crate::record::calendar::{days_where, sealed_days};
 use crate::record::schema::Class;
-use crate::reports::load_report::IngestReport;
+use crate::reports::load_report::{IngestReport, ReplacedDay};
 use crate::sources::declaration::Declaration;
 use crate::sources::discovery::SourceFile;
 use crate::sources::load_options::Terms;
@@ -45,6 +45,12 @@ pub struct Reread {
     pub done: Vec<String>,
     /// Those that could not be, and why.
     pub left: Vec<String>,
+    /// By how much each day's rows changed.
+    pub changes: Vec<String>,
+    /// Whether any were days of events.
+    pub has_events: bool,
+    /// Whether any were days of web records.
+    pub has_web: bool,
 }
 
 /// Reads the outdated days of a month again.
@@ -75,7 +81,10 @@ pub fn reread(instance: &Instance, period: Period, clock: &dyn Clock) -> Result<
         for days in due.chunk_by(go_together) {
             match replace(instance, class, DayRange { first: days[0], last: days[days.len() - 1] })
             {
-                Ok(()) => done.extend(days),
+                Ok(report) => {
+                    done.extend(days);
+                    outcome.changes.extend(changes(class, &report));
+                }
                 Err(cause) if cause.kind() == Kind::Fault || cause.code() == Code::I43 => {
                     return Err(cause);
                 }
@@ -96,7 +105,13 @@ pub fn reread(instance: &Instance, period: Period, clock: &dyn Clock) -> Result<
                     .get(day)
                     .is_some_and(|check| check.delivery == Delivery::CompletedLate)
             };
-            let how = if done.iter().all(is_late) {
+            let has_new_parts =
+                |day: &Date| sources.checks.get(day).is_some_and(|check| check.has_new_parts);
+            *if class == Class::Web { &mut outcome.has_web } else { &mut outcome.has_events } =
+                true;
+            let how = if done.iter().all(has_new_parts) {
+                "with the files that came late or were corrected"
+            } else if done.iter().all(is_late) {
                 "with the rows that came late"
             } else {
                 "under the corrected lists"
@@ -108,13 +123,20 @@ pub fn reread(instance: &Instance, period: Period, clock: &dyn Clock) -> Result<
     Ok(outcome)
 }
 
+fn changes(class: Class, report: &IngestReport) -> impl Iterator<Item = String> {
+    let changed = report.days_replaced.values().flatten().filter(|day| day.rows != day.rows_before);
+    changed.map(move |ReplacedDay { day, rows_before, rows }| {
+        format!("{}: {day} had {rows_before} stored rows, and now has {rows}", class.name())
+    })
+}
+
 /// All files that a day was read from; none if some are not recorded.
 fn files_of(sources: &DaySources, day: Date) -> Vec<&DayFile> {
     let day = days_where(Period::of(day), |date| date == day) & sources.traced;
     sources.files.iter().filter(|file| file.days & day != 0).collect()
 }
 
-fn replace(instance: &Instance, class: Class, days: DayRange) -> Result<()> {
+fn replace(instance: &Instance, class: Class, days: DayRange) -> Result<IngestReport> {
     let _lock = VaultLock::take(instance)?;
     let (vault, period) = (crate::removal::exclusions::open(instance)?.0, Period::of(days.first));
     sweep(instance, vault.manifest(), WhileRead::Leave)?;
@@ -150,7 +172,7 @@ fn replace(instance: &Instance, class: Class, days: DayRange) -> Result<()> {
             ..IngestReport::default()
         },
     };
-    attempt.run(&mut |_| ()).map(drop)
+    attempt.run(&mut |_| ())
 }
 
 /// A file as it was loaded.

@@ -54,6 +54,7 @@ mod guests;
 mod hold;
 mod homes;
 mod lasting_ids;
+mod late_parts;
 mod late_rows;
 mod masts;
 mod new_versions;

@@ -185,6 +185,15 @@ impl Tally {
         self.waiting.entry(reason).or_default().insert(row);
     }
 
+    /// Counts the late rows as those of another load, which reads their day again from this file.
+    pub fn pass_over_late_rows(&mut self) {
+        self.waiting.remove(&Reason::LateRow);
+        self.late.clear();
+        if let Some(rows) = self.counts.remove(&Reason::LateRow) {
+            *self.counts.entry(Reason::OtherDay).or_default() += rows;
+        }
+    }
+
     /// The days of kept events and web records.
     #[must_use]
     pub fn days(&self) -> DaySet {

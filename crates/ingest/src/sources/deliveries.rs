@@ -14,6 +14,7 @@ use vault::instance::Instance;
 
 use crate::record::schema::Class;
 use crate::sources::load_options::IngestOptions;
+use crate::sources::months::Months;
 use crate::sources::{delta, discovery};
 use crate::store::name_dates::dates;
 use crate::store::{Listed, Stores, is_hidden};
@@ -132,6 +133,24 @@ impl Delivery {
             }
         }
         brings
+    }
+
+    /// Its files that are named after the day before a month's `first` day, and have hours of that day, which is not sealed.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn files_before(&self, instance: &Instance, first: Date) -> Vec<PathBuf> {
+        let month = Period::of(first);
+        let Ok(record) = Vault::open(instance).map(|vault| vault.record(month)) else {
+            return Vec::new();
+        };
+        let mut files = self.claimed(instance).unwrap_or_default();
+        files.retain(|(file, mapping)| {
+            Months::of(mapping, &file.label).is_beside(month)
+                && dates(&file.label).iter().all(|named| *named < first)
+                && file.beside.logged.is_none()
+                && !record.days_of_class(mapping.class.name()).contains_key(&first.to_string())
+        });
+        files.into_iter().map(|(file, _)| file.path).collect()
     }
 
     fn claimed(&self, instance: &Instance) -> Result<Vec<discovery::Claimed>> {

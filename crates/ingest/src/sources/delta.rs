@@ -156,7 +156,14 @@ fn active_files(table: &Place, history: &Arc<History>) -> DeltaResult<Vec<Beside
         let rows = file.stats.map(|it| it.num_records.saturating_sub(gone));
         let logged =
             Some(Logged { history: Arc::clone(history), path: file.path, partition, rows });
-        Ok(Beside { constants, names: names.clone(), columns: columns.clone(), deleted, logged })
+        Ok(Beside {
+            constants,
+            names: names.clone(),
+            columns: columns.clone(),
+            deleted,
+            logged,
+            checksum: None,
+        })
     };
     files.into_iter().map(beside).collect()
 }

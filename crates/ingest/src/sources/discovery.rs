@@ -17,6 +17,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::mapping::{Mapping, Pattern};
 use crate::record::schema::Class;
+use crate::sources::companions::{self, Checksum};
 use crate::sources::delta::{self, Tables};
 use crate::sources::file_format::{Packing, is_plain_csv, is_wide};
 use crate::sources::row_offsets::{LineMarks, Mark};
@@ -259,6 +260,7 @@ fn claim_all(
             }
             (files, false)
         };
+        let partitions = partitions_of(source);
         let paths: BTreeSet<PathBuf> = listed.iter().map(|it| it.path.clone()).collect();
         for mut listed in listed.into_iter().filter(|it| !is_beside_shapefile(&it.path, &paths)) {
             let mut mapping = claim(&listed.path, &listed.label, single, mappings);
@@ -272,14 +274,52 @@ fn claim_all(
             }
             // A file that is given by itself is complete, whatever its table does.
             listed.beside.logged.take_if(|_| single);
-            if mapping.is_err() && strictness == Strictness::Lenient {
+            let is_unclaimed = mapping.as_ref().is_err_and(|cause| cause.code() == Code::I21);
+            if mapping.is_err() && strictness == Strictness::Lenient
+                || is_unclaimed && !single && companions::is_about_delivery(&listed.label)
+            {
                 continue;
             }
             let mapping = mapping?.beside(&listed.beside);
+            if single {
+                keep_named_folders(&mut listed, &mapping);
+            } else if dates(&listed.label).is_empty() && !dates(&partitions).is_empty() {
+                listed.label.insert_str(0, &partitions);
+            }
             claimed.push((listed, mapping));
         }
     }
     Ok(claimed)
+}
+
+/// The last folders of a source if they partition a table, such as `dt=2026-10-01/`. Unlike other folders, these name the
+/// days of their rows.
+fn partitions_of(source: &Path) -> String {
+    let whole = slashed(&std::path::absolute(source).unwrap_or_else(|_| source.to_owned()));
+    let mut folders: Vec<&str> = whole.rsplit('/').take_while(|name| name.contains('=')).collect();
+    folders.reverse();
+    folders.join("/") + "/"
+}
+
+/// Gives a file of days that is named by itself the folders that its pattern leaves open, which tell its probe.
+fn keep_named_folders(file: &mut Listed, mapping: &Mapping) {
+    let whole = slashed(&std::path::absolute(&file.path).unwrap_or_else(|_| file.path.clone()));
+    let parts: Vec<&str> = whole.split('/').collect();
+    for pattern in mapping.files.iter().filter(|_| mapping.class.is_of_days()) {
+        let Some((folders, _)) = pattern.as_str().rsplit_once('/') else { continue };
+        let label =
+            parts[parts.len().saturating_sub(pattern.as_str().split('/').count())..].join("/");
+        // A pattern that begins with a star would take in the folder of a night, whose date is that of the delivery.
+        let has_other_dates = !dates(&file.label).is_empty() && dates(&label) != dates(&file.label);
+        if folders.contains('*')
+            && !folders.starts_with('*')
+            && pattern.claims(&label)
+            && !has_other_dates
+            && label.len() > file.label.len()
+        {
+            file.label = label;
+        }
+    }
 }
 
 /// Digests files, to be read with `memory` bytes; reports the bytes done and the total to `hear`.
@@ -298,7 +338,8 @@ pub fn digested(
         .into_iter()
         .map(|(Listed { label, path, object, beside }, mapping)| {
             let lined = is_plain_csv(&mapping, &label);
-            let Digest { hash, packing, marks, has_end } = match digest(&object, &path, lined) {
+            let digest = digest(&object, &path, lined, beside.checksum.as_ref());
+            let Digest { hash, packing, marks, has_end } = match digest {
                 Ok(digest) => digest,
                 Err(cause) => {
                     return side_files.set_aside(mapping.class, &label, cause).map(|()| None);
@@ -364,12 +405,10 @@ fn complete(source: &Path, files: Vec<Listed>) -> Result<Vec<Listed>> {
 /// The files of a folder that are data, each with what the names of its folders say.
 fn data_files(mut files: Vec<Listed>) -> Vec<Listed> {
     files.retain(|it| !is_hidden(&it.label));
-    let labels: BTreeSet<String> = files.iter().map(|it| it.label.clone()).collect();
-    files.retain(|it| !is_beside_data(&it.label, &labels));
     for file in &mut files {
         file.beside = Beside::of_folders(&file.label);
     }
-    files
+    companions::without_companions(files)
 }
 
 /// Whether the name of a skipped file suggests data: auxiliary files have no such name, or begin with `._` as on macOS.
@@ -380,17 +419,6 @@ fn is_hidden_data(label: &str) -> bool {
     let mut endings = name.rsplit('.').skip_while(|it| ["gz", "zst"].contains(it));
     let is_data = endings.next().is_some_and(|it| DATA.contains(&it.to_ascii_lowercase().as_str()));
     is_hidden(name) && !name.starts_with("._") && !is_hidden(folders) && is_data
-}
-
-/// Whether a file describes a neighbouring file, such as its digest, or was left by a file browser.
-fn is_beside_data(label: &str, all: &BTreeSet<String>) -> bool {
-    const SAY: [&str; 7] = ["md5", "sha1", "sha256", "sha512", "crc", "ok", "done"];
-    const LEFT: [&str; 2] = ["thumbs.db", "desktop.ini"];
-    let name = label.rsplit('/').next().unwrap_or(label).to_lowercase();
-    let of_another = label.rsplit_once('.').is_some_and(|(data, ending)| {
-        SAY.contains(&ending.to_lowercase().as_str()) && all.contains(data)
-    });
-    of_another || LEFT.contains(&name.as_str())
 }
 
 fn claim(
@@ -453,8 +481,14 @@ struct Digest {
 /// Digests a file, and records where its rows begin if it is line-based.
 ///
 /// # Errors
-/// `I24` when lines of text have zero bytes; a fault when it cannot be read.
-fn digest(object: &Object, path: &Path, mut lined: bool) -> Result<Digest> {
+/// `I24` when lines of text have zero bytes, or its checksum is another; a fault when it cannot be read.
+fn digest(
+    object: &Object,
+    path: &Path,
+    mut lined: bool,
+    checksum: Option<&Object>,
+) -> Result<Digest> {
+    let mut checksum = checksum.map(|file| Checksum::read(file, path)).transpose()?.flatten();
     let (mut hasher, mut lines) = (blake3::Hasher::new(), LineMarks::default());
     let mut packing = Packing::Plain;
     for (at, piece) in object.ranges().enumerate() {
@@ -464,10 +498,14 @@ fn digest(object: &Object, path: &Path, mut lined: bool) -> Result<Digest> {
             lined &= packing == Packing::Plain && !is_wide(&piece);
         }
         hasher.update(&piece);
+        if let Some(checksum) = &mut checksum {
+            checksum.update(&piece);
+        }
         if lined {
             lines.take(&piece);
         }
     }
+    checksum.map_or(Ok(()), |checksum| checksum.verify(path))?;
     if lines.has_empty() {
         let what = "the file contains zero bytes: it was not written completely";
         return Err(Error::input(Code::I24, what)

@@ -53,7 +53,8 @@ impl Months {
 }
 
 /// The first and the last of the operator's days of which the file of a date holds some hours.
-fn local_days(date: Date, mapping: &Mapping) -> [Date; 2] {
+#[must_use]
+pub fn local_days(date: Date, mapping: &Mapping) -> [Date; 2] {
     mapping.cut.as_ref().map_or([date; 2], |cut| ends(date, cut, &mapping.spelling.home))
 }
 

@@ -5,7 +5,8 @@ use std::ops::Range;
 use jiff::civil::Date;
 
 /// The dates in the name of a file and its folders: `2026-10-01`, `20261001`, `2026_10_01`, `2026/10/01`,
-/// `year=2026/month=10/day=1`; none is part of a longer number, a UUID or a digest.
+/// `year=2026/month=10/day=1`; none is part of a longer number, a UUID or a digest. A name without any may have a time
+/// stamp, such as `20261001093000`.
 #[must_use]
 pub fn dates(text: &str) -> Vec<Date> {
     let lower = text.to_ascii_lowercase();
@@ -46,6 +47,12 @@ fn dates_in(text: &str) -> Vec<Date> {
         Date::new(year, month.parse().ok()?, day.parse().ok()?).ok()
     };
     let mut dates: Vec<Date> = plain.chain(parted).filter_map(date).collect();
+    // Beside a date, a time stamp says when the file was written. So does one after the first, which ends its interval.
+    if dates.is_empty() {
+        let stamps = numbers.iter().filter_map(|(_, number)| number.split_at_checked(8));
+        let mut stamps = stamps.filter(|(_, time)| minute_of(time).is_some());
+        dates.extend(stamps.find_map(|(day, _)| date((&day[..4], &day[4..6], &day[6..]))));
+    }
     // A span holds the days between as well.
     if let ([first, last], true) = (&dates[..], text.contains(".."))
         && first < last
@@ -64,6 +71,15 @@ pub fn has_date_backwards(text: &str) -> bool {
         |it: &str| it.len() == 8 && is_part(&it[..2]) && is_part(&it[2..4]) && is_year(&it[4..]);
     numbers.iter().any(|it| plain(it.1))
         || numbers.windows(3).any(|it| is_part(it[0].1) && is_part(it[1].1) && is_year(it[2].1))
+}
+
+/// The minute of the day that `09`, `0930` or `093000` names.
+pub(super) fn minute_of(digits: &str) -> Option<u16> {
+    let pair =
+        |first: usize| digits.get(first..first + 2).map_or(Some(0), |pair| pair.parse().ok());
+    let [hour, minute, second]: [u16; 3] = [pair(0)?, pair(2)?, pair(4)?];
+    let is_time = [2, 4, 6].contains(&digits.len()) && hour < 24 && minute < 60 && second < 60;
+    is_time.then_some(60 * hour + minute)
 }
 
 /// Plausible years of files.
@@ -87,7 +103,7 @@ pub fn has_id(text: &str) -> bool {
 }
 
 /// Where the first UUID is, or the first 16 or more hexadecimal digits in which letters and numbers alternate.
-fn first_id(text: &str) -> Option<Range<usize>> {
+pub(super) fn first_id(text: &str) -> Option<Range<usize>> {
     const UUID: &[u8] = b"00000000-0000-0000-0000-000000000000";
     let bytes = text.as_bytes();
     (0..bytes.len()).find_map(|start| {
@@ -160,6 +176,9 @@ mod tests {
         check("events/day=2026-10-01/part-00017.parquet", &["2026-10-01"]);
         check("events_20261001_2026-10-02-7.csv", &["2026-10-01", "2026-10-02"]);
         check("events/202610011.csv", &[]);
+        check("PGW01_20261109235500_20261110000000_00017.csv", &["2026-11-09"]);
+        check("cdr_20261001_20261002031500.csv", &["2026-10-01"]);
+        check("cdr_202610012500.csv", &[]);
         check("events/2026-13-01.csv", &[]);
         check("2026/10/01.csv", &["2026-10-01"]);
         check("events/year=2026/month=10/day=5/hour=13/part-0.parquet", &["2026-10-05"]);

@@ -46,7 +46,7 @@ impl Quarantine {
                 let purpose = if plan { Purpose::Plan } else { Purpose::Load };
                 let options = IngestOptions { period, purpose, ..IngestOptions::default() };
                 let bar = Bar::new("reading again");
-                let report = ingest::replay(
+                let mut report = ingest::replay(
                     &instance,
                     &batch,
                     &sources,
@@ -57,6 +57,10 @@ impl Quarantine {
                         bar.rows(it.stage, it.rows);
                     },
                 )?;
+                if purpose == Purpose::Load {
+                    let reread = ingest::reread(&instance, report.period.parse()?, &SystemClock)?;
+                    report.warnings.extend(reread.done.into_iter().chain(reread.left));
+                }
                 output.result(&report, || match purpose {
                     Purpose::Load => describe(&report),
                     Purpose::Plan => describe_plan(&report),

@@ -5,6 +5,9 @@
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
+use engine::run::{Run, priced};
+use engine::status::{Release, ReleaseState};
+use error::Result;
 use ingest::{Delivery, IngestReport};
 use jiff::civil::Date;
 use publication::Period;
@@ -13,7 +16,37 @@ use vault::Vault;
 use super::load::name;
 use super::{Night, Step};
 
+/// Which records of a month a run has changed after they were sealed.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Changed {
+    events: bool,
+    web: bool,
+}
+
 impl Night<'_> {
+    pub(super) fn note_change(&mut self, month: Period, events: bool, web: bool) {
+        let changed = self.changed.entry(month).or_default();
+        *changed = Changed { events: changed.events || events, web: changed.web || web };
+    }
+
+    /// Says what it would cost to correct the releases that were made before their days changed. It corrects none.
+    pub(super) fn price_corrections(&mut self, run: &Run<'_>, releases: &[Release]) {
+        for (month, changed) in std::mem::take(&mut self.changed) {
+            let is_published = |release: &&Release| {
+                matches!(release.state, ReleaseState::Published { .. })
+                    && release.period == month.to_string()
+            };
+            self.step("correction", |night| {
+                let mut notes = Vec::new();
+                for Release { product, .. } in releases.iter().filter(is_published) {
+                    notes.extend(correction_of(run, product, month, changed)?);
+                }
+                let what = format!("{month} was released before its days changed");
+                Ok((!notes.is_empty()).then(|| Step { notes, ..night.did(what) }))
+            });
+        }
+    }
+
     /// Remembers which days a folder has sealed.
     pub(super) fn note_origins(&mut self, folder: &str, reports: &[IngestReport]) {
         for (class, table) in [("events", "presence"), ("web", "visit")] {
@@ -59,6 +92,7 @@ impl Night<'_> {
                     let notes = night.steps.iter_mut().map(|it| &mut it.notes);
                     notes.for_each(|all| all.retain(|it| !it.contains(&advice)));
                 }
+                night.note_change(Period::of(day), class == "events", class == "web");
                 let mut notes: Vec<String> =
                     report.warnings.iter().map(|it| format!("warning: {it}")).collect();
                 notes.push("figures that are already published stay as they are".to_owned());
@@ -71,4 +105,24 @@ impl Night<'_> {
             });
         }
     }
+}
+
+/// The command that corrects a product, with its price; none if the product reads no changed record.
+fn correction_of(
+    run: &Run<'_>,
+    name: &str,
+    month: Period,
+    changed: Changed,
+) -> Result<Option<String>> {
+    let Ok(listed) = run.policy.product(name) else { return Ok(None) };
+    let view = listed.product.view;
+    let reads_events = view.is_of_stays() || view.is_of_presence();
+    if !(changed.events && reads_events || changed.web && view.is_of_web()) {
+        return Ok(None);
+    }
+    let policy = priced((run.instance, run.policy, &*run.history()?), month, Some(name))?;
+    let rho = policy.product(name)?.cost().unwrap_or_default().rho;
+    Ok(Some(format!(
+        "`quorate release run {name} --period {month} --correct --reason TEXT` pays up to rho {rho}"
+    )))
 }

@@ -89,15 +89,12 @@ impl Night<'_> {
         let Ok(vault) = Vault::open(self.instance) else { return };
         for month in vault.periods().unwrap_or_default() {
             self.step("correction", |night| {
-                let mut reread = ingest::reread(night.instance, month, night.clock)?;
+                let reread = ingest::reread(night.instance, month, night.clock)?;
                 if !reread.done.is_empty() {
-                    reread
-                        .left
-                        .push("figures that are already published stay as they are".to_owned());
-                    return Ok(Some(Step {
-                        notes: reread.left,
-                        ..night.did(reread.done.join("; "))
-                    }));
+                    let mut notes = [reread.changes, reread.left].concat();
+                    notes.push("figures that are already published stay as they are".to_owned());
+                    night.note_change(month, reread.has_events, reread.has_web);
+                    return Ok(Some(Step { notes, ..night.did(reread.done.join("; ")) }));
                 }
                 let mut waiting = vault.outdated_days().into_iter();
                 let is_awaited = waiting

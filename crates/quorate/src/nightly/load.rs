@@ -168,6 +168,11 @@ impl Night<'_> {
             .or_else(|cause| self.refuse_early(delivery, cause))?;
         let month_before = self.mend_month_before(delivery, &brings, &mut reports);
         let mut sources = vec![delivery.folder.clone()];
+        // Where files are cut at midnight of another zone, a month begins in a file that came before the month's lists.
+        if let Some(first) = contents.days.values().flatten().find(|day| day.day() == 1) {
+            let earlier = all.iter().filter(|other| *other != delivery && self.is_loaded(other));
+            sources.extend(earlier.flat_map(|other| other.files_before(self.instance, *first)));
+        }
         let fails =
             |loaded: &Result<()>, code: Code| loaded.as_ref().is_err_and(|it| it.code() == code);
         let mut loaded = self.ingest(&sources, None, &[], &mut reports);

@@ -28,6 +28,7 @@ impl Night<'_> {
                 later.map(|it| format!("{} {}: {}", it.product, it.period, it.state)).collect();
             Ok(is_changed.then(|| Step { notes, ..night.did("recorded the changed calendar") }))
         });
+        self.price_corrections(run, &all);
         let due = all.iter().filter(|it| it.state == ReleaseState::Due);
         let batch =
             Batch::of(due.filter_map(|it| Some((it.product, it.period.parse().ok()?))), &|_, _| ());

@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 /// A place is judged in spans of three hours.
 pub const SPAN_HOURS: u8 = 3;
 
-/// A sentence names so many places.
+/// A sentence names so many places, sources or times.
 const PLACES_NAMED: usize = 5;
 
 /// One sealed day of events or of web records.
@@ -23,6 +23,9 @@ pub struct DayCheck {
     pub unplaced_permille: u64,
     pub basis: Basis,
     pub delivery: Delivery,
+    /// Whether files came late or were corrected, with which it is still to be read again.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub has_new_parts: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub doubt: Option<Doubt>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -54,7 +57,7 @@ pub enum Basis {
 pub enum Delivery {
     #[default]
     InTime,
-    /// The days before it were completed by the next day's files, and so it will be.
+    /// It lacks usual files, or the days before it were completed by the next day's files. So it waits for those.
     Arriving,
     /// Later files had many of them.
     CompletedLate,
@@ -81,6 +84,8 @@ pub enum Doubt {
     UnknownCells {
         permille: u64,
     },
+    /// By the pattern of a source's names, the minute at which each absent file begins; none for a file of the whole day.
+    AbsentParts(BTreeMap<String, Vec<u16>>),
 }
 
 /// What the operator chose for a sealed day.
@@ -132,6 +137,10 @@ impl fmt::Display for Doubt {
                 hours.abs(),
                 if *hours < 0 { "early" } else { "late" }
             ),
+            Self::AbsentParts(sources) => {
+                let named = sources.iter().map(|(source, minutes)| parts(source, minutes));
+                write!(out, "lacks its usual files of {}", first_few(named, " and "))
+            }
             Self::UnknownCells { permille } => {
                 write!(
                     out,
@@ -142,6 +151,23 @@ impl fmt::Display for Doubt {
             }
         }
     }
+}
+
+/// Such as `mme1_*.csv (09:00, 10:00)`.
+fn parts(source: &str, minutes: &[u16]) -> String {
+    let times = minutes.iter().map(|minute| format!("{:02}:{:02}", minute / 60, minute % 60));
+    if minutes.is_empty() {
+        source.to_owned()
+    } else {
+        format!("{source} ({})", first_few(times, ", "))
+    }
+}
+
+fn first_few(names: impl ExactSizeIterator<Item = String>, separator: &str) -> String {
+    let more = names.len().saturating_sub(PLACES_NAMED);
+    let mut named: Vec<String> = names.take(PLACES_NAMED).collect();
+    named.extend((more > 0).then(|| format!("{more} more")));
+    named.join(separator)
 }
 
 /// Such as `from 09:00 to 12:00 and from 15:00 to 16:00`.

@@ -3,6 +3,7 @@
 use error::Result;
 use jiff::civil::Date;
 use privacy::QUORUM;
+use vault::day_checks::Doubt;
 use vault::day_checks::SPAN_HOURS;
 
 pub const SPANS: usize = 8;
@@ -36,6 +37,11 @@ pub trait Feed {
     fn explains_silence(&self, day: Date, district: u16) -> bool;
 
     fn code_of(&self, district: u16) -> String;
+
+    /// The doubt of a day that lacks files which the `latest` whole days have, and those `of_its_kind`.
+    fn absent_parts(&self, _day: Date, _latest: &[Date], _of_its_kind: &[Date]) -> Option<Doubt> {
+        None
+    }
 }
 
 #[derive(Clone, Default)]

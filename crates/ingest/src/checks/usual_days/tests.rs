@@ -177,6 +177,19 @@ fn a_lasting_change_is_doubted_until_it_is_accepted_once() {
 }
 
 #[test]
+fn an_accepted_day_lets_no_worse_one_pass() {
+    // From Friday to Sunday.
+    let lost_percent = |day: Date| match day.day_of_year() {
+        30 => 25,
+        31 => 40,
+        32 => 60,
+        _ => 0,
+    };
+    let town = Town { density: 1.0, is_lost: &|day, seen| seen.person % 100 < lost_percent(day) };
+    assert_eq!(doubts(&town, &[], 28, Some(Decision::Accept)).len(), 3);
+}
+
+#[test]
 fn fewer_people_than_a_quorum_cause_no_doubt_even_if_they_are_all_there_is() {
     for people in [10, QUORUM - 1, 2 * QUORUM] {
         // They live in one district, are seen in nearly every hour, and vanish.

@@ -283,14 +283,15 @@ impl Load<'_> {
             take(sealed)
         };
         let on_workers = self.instance.config.cluster.as_ref().is_some_and(|it| it.loads);
-        let by_file = match on_workers.then(|| Workers::of(self.instance)).transpose()?.flatten() {
-            Some(workers) => table.seal_on((&workers, memory), &mut hear, &mut take)?,
-            None => table.seal_here(
-                SortLimits { memory, threads: self.instance.config.threads, spill: &spill },
-                &mut hear,
-                &mut take,
-            )?,
-        };
+        let mut by_file =
+            match on_workers.then(|| Workers::of(self.instance)).transpose()?.flatten() {
+                Some(workers) => table.seal_on((&workers, memory), &mut hear, &mut take)?,
+                None => table.seal_here(
+                    SortLimits { memory, threads: self.instance.config.threads, spill: &spill },
+                    &mut hear,
+                    &mut take,
+                )?,
+            };
         progress(Progress { stage, rows, bytes_done: bytes_total, bytes_total });
         self.check_names(&files, &by_file, &record, report)?;
         self.book.note(doubtful_nights(files.iter().zip(&by_file)));
@@ -299,10 +300,18 @@ impl Load<'_> {
         if let Some(replaced) = sealed.replaced.filter(|_| !self.lists.is_rereading) {
             self.supersede_versions(class, replaced, &files);
         }
+        self.take_late_parts(class, sealed, &files, &mut by_file)?;
         self.trace_days(class, sealed, sealer.taken, files.iter().zip(&by_file));
         self.count_rows_of_days(class, sealed, sealer.taken, &by_file);
         self.complete_by_late_rows(class, &files, &by_file)?;
         for (file, tally) in files.iter().zip(by_file) {
+            // Replayed rows cannot be merged with stored stays, so their day is read again from all its files.
+            if file.only.is_some()
+                && record.further.iter().any(|further| further.hash == file.bytes_hash())
+            {
+                let traced = self.lists.sources(class).traced;
+                self.outdate_by_parts(class, tally.days() & sealed.days & traced);
+            }
             note_further(&mut record, (file, &tally), &report.batch);
             self.book.add(file, tally);
         }

@@ -41,6 +41,7 @@ impl Load<'_> {
             if is_anew && !self.lists.is_rereading {
                 *check = DayCheck::default();
             }
+            check.has_new_parts &= !is_anew;
             check.hundreds_of_rows = kept / 100 + if is_anew { 0 } else { check.hundreds_of_rows };
             let unplaced = RowsOfPeople::of_a_quorum(
                 tallies.iter().filter_map(|tally| tally.unplaced.get(&number)),

@@ -8,7 +8,7 @@ use jiff::civil::Date;
 use publication::Period;
 use reference::{Atlas, Geography, Level};
 use roaring::RoaringBitmap;
-use vault::day_checks::{Basis, DayCheck, Decision, Delivery};
+use vault::day_checks::{Basis, DayCheck, Decision, Delivery, Doubt};
 use vault::manifest::{PeriodRecord, Stored};
 use vault::outages::Outage;
 use vault::people::Attributes;
@@ -19,6 +19,7 @@ use vault::uncounted::ByConsent;
 
 use super::Load;
 use crate::checks::usual_days::{Feed, Judge, Seen};
+use crate::checks::usual_parts::Parts;
 use crate::people::roster::Excluded;
 use crate::record::calendar::Calendar;
 use crate::record::schema::Class;
@@ -51,6 +52,7 @@ struct SealedFeed<'load> {
     /// The listed outages of the month, by district.
     outages: BTreeMap<u16, Vec<Outage>>,
     with_shut_masts: BTreeSet<u16>,
+    parts: Parts,
 }
 
 impl Load<'_> {
@@ -119,8 +121,19 @@ impl Load<'_> {
                 .range(..day)
                 .rev()
                 .take_while(|(_, check)| check.delivery == Delivery::CompletedLate);
-            if table_before.is_none() && late_before.count() + usize::from(doubt.is_some()) >= 2 {
+            let [lacks_parts, lacked_parts] =
+                [&doubt, &check.doubt].map(|doubt| matches!(doubt, Some(Doubt::AbsentParts(_))));
+            if lacks_parts
+                || table_before.is_none() && late_before.count() + usize::from(doubt.is_some()) >= 2
+            {
                 check.delivery = Delivery::Arriving;
+            } else if lacked_parts {
+                check.delivery = Delivery::InTime;
+            }
+            if let Some(doubt) = doubt.as_ref().filter(|_| lacks_parts && !lacked_parts) {
+                report
+                    .warnings
+                    .push(format!("{name}: {day} {doubt}; it counts once they have come"));
             }
             let waits = judge.days[&day].decision.is_none() && check.delivery == Delivery::InTime;
             if let Some(doubt) =
@@ -172,6 +185,7 @@ impl Load<'_> {
             geography: &self.geography,
             outages: self.outages_by_district()?,
             with_shut_masts: much_shut_districts(intake),
+            parts: self.parts(class)?,
         })
     }
 
@@ -314,6 +328,10 @@ impl Feed for SealedFeed<'_> {
         self.with_shut_masts.contains(&district)
             || outages
                 .any(|outage| outage.start < end && outage.end.is_none_or(|until| until > start))
+    }
+
+    fn absent_parts(&self, day: Date, latest: &[Date], of_its_kind: &[Date]) -> Option<Doubt> {
+        self.parts.absent(day, latest, of_its_kind)
     }
 
     fn code_of(&self, district: u16) -> String {

@@ -1,5 +1,7 @@
 //! A seeded feed is spoiled in each way, and in pairs of ways. A day is then right or left out, and the right files mend it.
 
+mod parts;
+
 use std::fmt::Write;
 
 use arrow::array::AsArray;

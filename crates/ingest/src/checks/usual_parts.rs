@@ -1,0 +1,124 @@
+//! Learns from the names of earlier files which parts a day has, and finds those that a day lacks. It reads no row.
+//!
+//! Example: three probes wrote 24 hourly files on each of the last five days. On Friday one wrote none, and its files
+//! usually have a quarter of the bytes. So Friday waits. A night's file that nobody had rows for delays nothing.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use jiff::civil::Date;
+use vault::day_checks::Doubt;
+use vault::list_history::DayFile;
+
+use crate::store::name_parts::PartName;
+
+/// A day waits for parts that usually have a hundredth of its bytes.
+const ABSENT_ONE_IN: u64 = 100;
+
+/// The bytes of each part of a day.
+type Sizes = BTreeMap<PartName, u64>;
+
+/// The files of one class, by the date in their names.
+#[derive(Default)]
+pub struct Parts(BTreeMap<Date, Sizes>);
+
+impl Parts {
+    /// A file at the edge of a month is recorded in both, and counts once.
+    pub fn of<'vault>(files: impl Iterator<Item = &'vault DayFile>) -> Self {
+        let (mut parts, mut seen) = (Self::default(), BTreeSet::new());
+        for file in files.filter(|file| seen.insert(&file.origin.hash)) {
+            if let Some((date, part)) = PartName::of(&file.origin.label) {
+                *parts.0.entry(date).or_default().entry(part).or_default() += file.bytes;
+            }
+        }
+        parts
+    }
+
+    /// Whether a file that a date lacks adds to that date's files, and is no other export of the whole day.
+    ///
+    /// It is so if its source divides days into intervals, or if that source has a file beside this date's on other days.
+    pub fn is_completed_by(&self, date: Date, part: &PartName) -> bool {
+        let Some(present) = self.0.get(&date) else { return false };
+        let of_source =
+            |sizes: &Sizes| sizes.keys().filter(|other| other.source == part.source).count();
+        if part.minute.is_some() && self.0.values().any(|sizes| of_source(sizes) > 1) {
+            return true;
+        }
+        let has_all = |sizes: &Sizes| {
+            sizes.contains_key(part) && present.keys().all(|other| sizes.contains_key(other))
+        };
+        !present.contains_key(part) && self.0.values().any(has_all)
+    }
+
+    /// Whether a date has more than one part.
+    pub fn is_divided(&self, date: Date) -> bool {
+        self.0.get(&date).is_some_and(|sizes| sizes.len() > 1)
+    }
+
+    /// The doubt of a day that lacks parts which most of the `latest` whole days have, and most of those `of_its_kind`.
+    pub fn absent(&self, day: Date, latest: &[Date], of_its_kind: &[Date]) -> Option<Doubt> {
+        let (present, mut usual) = (self.0.get(&day)?, self.usual(latest)?);
+        if let Some(of_kind) = self.usual(of_its_kind) {
+            usual.retain(|part, _| of_kind.contains_key(part));
+        }
+        let absent = || usual.iter().filter(|(part, _)| !present.contains_key(part));
+        // Files that were renamed are not absent.
+        let unusual = present.iter().filter(|(part, _)| !usual.contains_key(part));
+        let lacking = bytes(absent()).saturating_sub(bytes(unusual));
+        let mut by_source = BTreeMap::<String, Vec<u16>>::new();
+        for (part, _) in absent() {
+            by_source.entry(part.source.clone()).or_default().extend(part.minute);
+        }
+        (ABSENT_ONE_IN * lacking > bytes(usual.iter())).then_some(Doubt::AbsentParts(by_source))
+    }
+
+    /// The parts that most of some days have, each with its least size; none of fewer than two days.
+    fn usual(&self, days: &[Date]) -> Option<Sizes> {
+        let days: Vec<&Sizes> = days.iter().filter_map(|day| self.0.get(day)).collect();
+        let mut usual = Sizes::new();
+        for part in days.iter().flat_map(|sizes| sizes.keys()).collect::<BTreeSet<_>>() {
+            let sizes = || days.iter().filter_map(|sizes| sizes.get(part).copied());
+            if 2 * sizes().count() > days.len() {
+                usual.insert(part.clone(), sizes().min()?);
+            }
+        }
+        (days.len() > 1).then_some(usual)
+    }
+}
+
+fn bytes<'parts>(parts: impl Iterator<Item = (&'parts PartName, &'parts u64)>) -> u64 {
+    parts.map(|(_, bytes)| bytes).sum()
+}
+
+#[cfg(test)]
+mod tests {
+    use jiff::civil::date;
+
+    use super::*;
+
+    /// Five days of two probes' hourly files; those of the night are small. The last day has these names instead.
+    fn doubt(last_day: impl Fn(&str, u16) -> Option<String>) -> Option<String> {
+        let mut parts = Parts::default();
+        for (day, probe, hour) in (9..14).flat_map(|day| {
+            ["mme", "amf"]
+                .into_iter()
+                .flat_map(move |probe| (0..24).map(move |hour| (day, probe, hour)))
+        }) {
+            let source = if day == 13 { last_day(probe, hour) } else { Some(probe.to_owned()) };
+            let part = source.map(|source| PartName { source, minute: Some(60 * hour) });
+            let sizes = parts.0.entry(date(2026, 11, day)).or_default();
+            sizes.extend(part.map(|part| (part, if hour < 5 { 100 } else { 1_000 })));
+        }
+        let earlier = [12, 11, 10, 9].map(|day| date(2026, 11, day));
+        parts.absent(date(2026, 11, 13), &earlier, &earlier).map(|doubt| doubt.to_string())
+    }
+
+    #[test]
+    fn a_lost_hour_is_named_unless_it_is_small_and_a_new_name_is_no_loss() {
+        let without = |lost: (&'static str, u16)| {
+            doubt(move |probe, hour| ((probe, hour) != lost).then(|| probe.to_owned()))
+        };
+        assert_eq!(without(("amf", 14)).unwrap(), "lacks its usual files of amf (14:00)");
+        assert_eq!(without(("amf", 3)), None);
+        assert_eq!(doubt(|probe, _| Some(format!("new-{probe}"))), None);
+    }
+}
