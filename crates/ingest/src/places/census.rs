@@ -10,6 +10,7 @@ mod ages;
 mod heading;
 mod layout;
 mod level;
+mod lost_ages;
 mod table;
 mod totals;
 mod words;

@@ -28,6 +28,11 @@ struct Piece {
 pub struct JoinedCode(Vec<Piece>);
 
 impl JoinedCode {
+    /// Whether the column at a position has a part of the code.
+    pub fn has_column(&self, column: usize) -> bool {
+        self.0.iter().any(|piece| piece.column == column)
+    }
+
     /// The choice among some columns of a file that names most zones, if it names clearly more than any one column.
     pub fn find(
         file: &SourceFile,

@@ -33,6 +33,13 @@ impl Load<'_> {
         }
         let customers = self.customers_by_sector()?;
         self.hold_against(&population, &customers, is_new).map_err(|it| it.at(labels))?;
+        if is_new && self.vault.manifest().reference.population.is_none() && self.has_releases() {
+            self.book.note(vec![
+                "the census gives population figures only to releases that are made from now on: those that are \
+                 already published never change"
+                    .to_owned(),
+            ]);
+        }
         let mut people = BTreeMap::<u16, u64>::new();
         for (sector, own) in self.geography.sectors.iter().zip(customers) {
             *people.entry(sector.region).or_default() += own;
@@ -43,6 +50,11 @@ impl Load<'_> {
                 Some(Coverage::new(place.code.clone(), *people.get(&region)?, residents))
             });
         Ok(regions.collect())
+    }
+
+    fn has_releases(&self) -> bool {
+        std::fs::read_dir(self.instance.releases_dir())
+            .is_ok_and(|entries| entries.flatten().any(|entry| entry.path().is_dir()))
     }
 
     fn read_census(

@@ -7,8 +7,8 @@ use std::fmt;
 
 use reference::{AgeBand, Gender};
 
-use super::Figure;
 use super::words::{has_any, words};
+use super::{Figure, Key};
 use crate::record::characters::in_plain_letters;
 
 pub(super) const ADULT: u8 = 18;
@@ -105,9 +105,26 @@ pub(super) fn adults(figures: &[Figure], profile: &[f64]) -> Vec<(Group, f64)> {
     let [all, women, men] = [None, Some(Gender::F), Some(Gender::M)].map(|it| of(it).count());
     // The figures of all genders count only where they say more than those of each.
     let genders = if all > women.min(men) { vec![None] } else { Gender::ALL.map(Some).to_vec() };
-    let own =
-        |gender| in_bands(of(gender), profile).into_iter().map(move |it| ((gender, it.0), it.1));
-    genders.into_iter().flat_map(own).collect()
+    let total = total_of_sexes(figures);
+    let of_gender = |gender: Option<Gender>| {
+        let counted = of(gender).chain(total.as_ref().filter(|_| gender.is_none()));
+        in_bands(counted, profile).into_iter().map(move |(band, people)| ((gender, band), people))
+    };
+    genders.into_iter().flat_map(of_gender).collect()
+}
+
+/// The total of a place that states only those of its women and its men. It has the ages that the table leaves out.
+pub(super) fn total_of_sexes(place: &[Figure]) -> Option<Figure> {
+    let total = |gender| {
+        place.iter().find(|figure| figure.key.gender == gender && figure.key.ages == Ages::ALL)
+    };
+    if total(None).is_some() {
+        return None;
+    }
+    let (women, men) = (total(Some(Gender::F))?, total(Some(Gender::M))?);
+    let others = total(Some(Gender::X)).map_or(0.0, |figure| figure.people);
+    let key = Key { gender: None, ..women.key };
+    Some(Figure { key, people: women.people + men.people + others, file: women.file })
 }
 
 /// People by year of age.

@@ -82,6 +82,12 @@ impl Count {
                 (count.ages, count.year) = (Some(Ages::ALL), year_in(&format!("20{year}")));
             }
         }
+        // Eurostat calls the total `T`. One letter says too little without ages beside it.
+        let is_total = |count: &Self| count.gender.is_none() && !count.is_by_age();
+        if wide.iter().any(Self::is_by_age) && !wide.iter().any(is_total) {
+            let total = names.iter().position(|name| name.trim().eq_ignore_ascii_case("t"));
+            wide.extend(total.and_then(|position| Self::of(position, "total")));
+        }
         // Women and men beside the total of one year are of that year.
         let mut years = wide.iter().filter_map(|count| count.year);
         if let Some(only) = years.next().filter(|first| years.all(|year| year == *first)) {
@@ -159,26 +165,33 @@ impl Count {
     }
 }
 
-/// A header that writes 10 to 14 as `AGE1014` means 5 to 9 by `AGE59`.
+/// A header that writes 10 to 14 as `AGE1014` or `Y_1014` means 5 to 9 by `AGE59` or `Y_59`.
 fn with_ranges_apart(names: &[String]) -> Vec<String> {
-    let range_in = |name: &str| {
-        let rest =
-            name.get(..3).filter(|word| word.eq_ignore_ascii_case("age")).and(name.get(3..))?;
-        let digits = rest
-            .split('_')
-            .next()
-            .filter(|digits| digits.bytes().all(|byte| byte.is_ascii_digit()))?;
-        Some(digits.len()).filter(|length| (2..=4).contains(length))
+    // `Y2021` is a year, unless another name has four digits that cannot be one.
+    let shows_ranges = |name: &String| {
+        digits_of_ages(name).is_some_and(|(_, digits)| {
+            digits.len() == 4 && (name.starts_with(['a', 'A']) || year_in(digits).is_none())
+        })
     };
-    let has_ranges = names.iter().any(|name| range_in(name) == Some(4));
+    let has_ranges = names.iter().any(shows_ranges);
     let apart = |name: &String| {
-        let mut name = name.clone();
-        if let Some(digits) = range_in(&name).filter(|_| has_ranges) {
-            name.insert(3 + digits / 2, '-');
+        let mut written = name.clone();
+        if let Some((start, digits)) = digits_of_ages(name).filter(|_| has_ranges) {
+            written.insert(start + digits.len() / 2, '-');
         }
-        name
+        written
     };
     names.iter().map(apart).collect()
+}
+
+/// Two to four digits after the `AGE` or `Y` that a name begins with, and their position.
+fn digits_of_ages(name: &str) -> Option<(usize, &str)> {
+    let begins =
+        |word: &&str| name.get(..word.len()).is_some_and(|start| start.eq_ignore_ascii_case(word));
+    let start = ["age", "y_", "y"].into_iter().find(begins)?.len();
+    let digits = name.get(start..)?.split('_').next()?;
+    let is_number = digits.bytes().all(|byte| byte.is_ascii_digit());
+    (is_number && (2..=4).contains(&digits.len())).then_some((start, digits))
 }
 
 /// Whom a column of counts is about if no other column has ages: everybody, unless its name says otherwise.

@@ -12,6 +12,7 @@ use reference::{Gender, Geography, Level, Margin};
 use super::ages::{Ages, UNSTATED};
 use super::heading::{COUNTS, Count, Unit, gender_of, names_lost_ages, year_in};
 use super::level::{kind_of, level_named, names_total};
+use super::lost_ages::{self, UnreadColumn};
 use super::table::{Table, tables};
 use super::totals::per_cents;
 use super::words::{has_any, words};
@@ -28,6 +29,9 @@ use crate::sources::discovery::SourceFile;
 
 /// 30 lines of notes may follow a table.
 const NOTES_MOST: usize = 30;
+
+/// Words for columns whose numbers describe a place, and count nobody.
+const OF_PLACES: [&str; 7] = ["code", "id", "lat", "latitude", "lon", "long", "longitude"];
 
 /// Where the zone of a row is.
 enum Zone {
@@ -89,7 +93,10 @@ impl Census {
             let layout = match &mut layout {
                 Some(layout) => layout,
                 none => {
-                    none.insert(Layout::of(table, &table.names(names), columns, land, &self.forms)?)
+                    let names = table.names(names);
+                    let found = Layout::of(table, &names, columns, land, &self.forms)?;
+                    found.check_unread(&names, columns)?;
+                    none.insert(found)
                 }
             };
             for (row, number, refusal) in rows {
@@ -348,6 +355,41 @@ impl Layout {
             everybody: if is_of_adults { Ages::ADULTS } else { Ages::ALL },
             counts,
         })
+    }
+
+    /// Refuses a table whose first rows, `columns`, may have adults in a column that is not read.
+    fn check_unread(&self, names: &[String], columns: &[StringArray]) -> Result<()> {
+        if !lost_ages::lacks_adults(&self.counts) {
+            return Ok(());
+        }
+        let text = |row: usize, at: usize| text_of(&columns[at], row).map_or("", str::trim);
+        let figures_in = |row| Some((row, self.figures([0, 0], 0, &|at| text(row, at)).ok()?));
+        let length = columns.first().map_or(0, |column| column.iter().len());
+        let (rows, figures): (Vec<usize>, Vec<_>) = (0..length).filter_map(figures_in).unzip();
+        let may_count = |at: &usize| {
+            !self.reads(*at)
+                && Unit::of(&names[*at]) != Unit::PerCent
+                && !has_any(&words(&names[*at]), &OF_PLACES)
+        };
+        let unread = (0..names.len()).filter(may_count).map(|at| {
+            let numbers = rows.iter().filter_map(|row| number(text(*row, at), self.decimal));
+            UnreadColumn { name: &names[at], sum: numbers.sum() }
+        });
+        lost_ages::check(&figures, unread.filter(|column| column.sum > 0.0).collect())
+    }
+
+    /// Whether the column at a position has a meaning.
+    fn reads(&self, column: usize) -> bool {
+        let is_of_zone = match &self.zone {
+            Zone::Code(code) => *code == column,
+            Zone::Joined(code) => code.has_column(column),
+            Zone::Point(point) => point.contains(&column),
+        };
+        let labels =
+            [self.part, self.year, self.gender, self.age, self.measure, self.unit, self.power];
+        is_of_zone
+            || labels.contains(&Some(column))
+            || self.counts.iter().any(|count| count.at == column)
     }
 
     /// The figures of a row; none of a row of percentages.

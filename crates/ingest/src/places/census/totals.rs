@@ -4,11 +4,11 @@ use error::{Code, Error, Result};
 use reference::Gender;
 
 use super::Figure;
-use super::ages::{Ages, ByYear};
+use super::ages::{Ages, ByYear, total_of_sexes};
 use crate::record::faults::Faults;
 
 /// 3 %: offices round and perturb each figure, but that evens out over a table.
-const DIFFERENCE_MAX: f64 = 0.03;
+pub const DIFFERENCE_MAX: f64 = 0.03;
 
 /// Totals, and the sum of their parts.
 #[derive(Default)]
@@ -38,8 +38,11 @@ pub fn check(figures: &[Figure], profile: &[f64], faults: &mut Faults) {
     let (mut places, mut hundreds) = (0, 0);
     for place in figures.chunk_by(|a, b| (a.key.zone, a.key.part) == (b.key.zone, b.key.part)) {
         let of = |gender| place.iter().filter(move |it| it.key.gender == gender);
+        let of_sexes = total_of_sexes(place);
         for own in place.chunk_by(|a, b| a.key.gender == b.key.gender) {
-            let Some(total) = own.iter().find(|it| it.key.ages == Ages::ALL) else { continue };
+            let stated = own.iter().find(|figure| figure.key.ages == Ages::ALL);
+            let implied = of_sexes.as_ref().filter(|_| own[0].key.gender.is_none());
+            let Some(total) = stated.or(implied) else { continue };
             let parts = ByYear::of(own.iter().filter(|it| it.key.ages != Ages::ALL), profile);
             ages.totals += total.people;
             // The ages that a table leaves out may have the rest, unless that is nearly everybody.

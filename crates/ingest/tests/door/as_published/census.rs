@@ -78,6 +78,44 @@ fn a_census_that_does_not_add_up_is_refused() {
 }
 
 #[test]
+fn no_column_of_ages_is_lost() {
+    for text in [
+        "code,T,M,F,Y_LT18,Y_1864,Y_GE65,EMP~01101,10000,4900,5100,2000,6000,2000,4000",
+        "code,Y0017,Y1819,Y2024,Y2564,Y_GE65~01101,2000,200,800,5000,2000",
+        // The totals have the ages that are left out, and households are too few to be those.
+        "code,M,F,0-17,65+,households~01101,4900,5100,2000,2000,4000",
+    ] {
+        let found = of_text(text);
+        assert!(
+            found.as_ref().is_ok_and(|adults| adults.abs_diff(8_000) <= 2),
+            "{text}: {found:?}"
+        );
+    }
+    for text in [
+        "code,T,Y_LT18,WORKING,Y_GE65,households~01101,10000,2000,6000,2000,4000",
+        "code,M,F,0-17,WORKING,65+~01101,4900,5100,2000,6000,2000",
+        "code,0-17,WORKING,65+~01101,2000,6000,2000",
+    ] {
+        let refusal = of_text(text).unwrap_err();
+        assert!(refusal.contains("`WORKING`") && !refusal.contains("households"), "{refusal}");
+    }
+}
+
+#[test]
+fn a_first_census_says_that_earlier_releases_get_no_weights() {
+    for is_late in [false, true] {
+        let world = town();
+        if is_late {
+            std::fs::create_dir_all(world.instance.releases_dir().join("footfall-2026-10"))
+                .unwrap();
+        }
+        put(&world, "population.csv", "code,18+~01101,8000");
+        let warnings = world.ingest().unwrap().warnings.concat();
+        assert_eq!(warnings.contains("already published"), is_late, "{warnings}");
+    }
+}
+
+#[test]
 fn a_workbook_gives_its_newest_table_by_sex_and_age() {
     let notes = ("Notes", "Note,Text~1,Figures are rounded");
     let by_age = |adults: u32| {
