@@ -3,6 +3,7 @@
 //! Guarantee: every site of a draft is sensitive, so none is counted until somebody has reviewed its line. No record of
 //! a customer is read.
 
+use std::borrow::Cow;
 use std::collections::BTreeSet;
 use std::path::Path;
 
@@ -14,6 +15,7 @@ use vault::instance::Instance;
 
 use super::site_list::{UNCATEGORISED, text};
 use super::site_lookup::{is_sensitive, plain};
+use crate::record::characters::in_plain_letters;
 
 /// A draft, and what it passed over.
 #[non_exhaustive]
@@ -27,10 +29,10 @@ pub struct SiteDraft {
 /// The `most` highest sites of a ranking that the newest list lacks.
 ///
 /// # Errors
-/// `I34` when the file names no site; a fault when it or the vault cannot be read.
+/// `I34` when the file names no site, or a rank cannot be read; a fault when it or the vault cannot be read.
 pub fn draft_sites(instance: &Instance, ranking: &Path, most: usize) -> Result<SiteDraft> {
     let text = text(ranking)?;
-    let ranked = ranked_domains(&text);
+    let ranked = ranked_domains(&text).map_err(|cause| cause.at(ranking.display()))?;
     if ranked.is_empty() {
         return Err(Error::input(Code::I34, "the ranking names no site")
             .at(ranking.display())
@@ -40,7 +42,7 @@ pub fn draft_sites(instance: &Instance, ranking: &Path, most: usize) -> Result<S
     let in_order = ranked.array_windows().filter(|[first, second]| first < second).count();
     if ranked.len() > most.max(100)
         && 10 * in_order > 9 * ranked.len()
-        && rank_column(&text).is_none()
+        && RankColumn::of(&text).is_none()
     {
         return Err(Error::input(
             Code::I34,
@@ -134,45 +136,109 @@ fn domain_in(field: &str) -> Option<String> {
     psl::domain_str(&host).filter(|domain| !domain.starts_with('-')).map(str::to_owned)
 }
 
+const DELIMITERS: [char; 4] = ['\t', ';', '|', ','];
+
 fn fields(line: &str) -> impl Iterator<Item = &str> {
-    line.split([',', ';', '\t', '|']).map(|field| field.trim().trim_matches(['"', '\'']).trim())
+    line.split(DELIMITERS).map(unquoted)
 }
 
-fn rank_column(ranking: &str) -> Option<usize> {
-    ranking
-        .lines()
-        .take(20)
-        .find_map(|line| fields(line).position(|name| name.eq_ignore_ascii_case("rank")))
+fn unquoted(field: &str) -> &str {
+    field.trim().trim_matches(['"', '\'']).trim()
+}
+
+/// The column called `rank`.
+#[derive(Clone, Copy)]
+struct RankColumn {
+    /// The index of the header's line.
+    header: usize,
+    /// That of the header, since a rank may contain another.
+    delimiter: char,
+    position: usize,
+}
+
+impl RankColumn {
+    fn of(ranking: &str) -> Option<Self> {
+        ranking.lines().take(20).enumerate().find_map(|(header, line)| {
+            DELIMITERS.into_iter().find_map(|delimiter| {
+                let position = fields_between(line, delimiter)
+                    .position(|name| name.eq_ignore_ascii_case("rank"))?;
+                Some(Self { header, delimiter, position })
+            })
+        })
+    }
+
+    /// The rank in the line with an index, unless it has none.
+    fn text_in(self, index: usize, line: &str) -> Option<Cow<'_, str>> {
+        let field = fields_between(line, self.delimiter).nth(self.position)?;
+        (index > self.header && !field.is_empty()).then(|| in_plain_letters(field))
+    }
+}
+
+/// The fields of a line, whose delimiter counts only outside quotes.
+fn fields_between(line: &str, delimiter: char) -> impl Iterator<Item = &str> {
+    let mut is_quoted = false;
+    let ends_field = move |letter: char| {
+        is_quoted ^= letter == '"';
+        letter == delimiter && !is_quoted
+    };
+    line.split(ends_field).map(unquoted)
+}
+
+/// The marks between thousands and before a fraction. Whole numbers come first: `1.000` beside `500` is a thousand.
+const NOTATIONS: [(char, Option<char>); 4] =
+    [('.', None), (',', None), (',', Some('.')), ('.', Some(','))];
+
+fn rank_of(text: &str, (thousands, decimal): (char, Option<char>)) -> Option<f64> {
+    let (whole, fraction) = decimal.and_then(|mark| text.split_once(mark)).unwrap_or((text, "0"));
+    let groups: Vec<&str> = whole.split([thousands, ' ', '\'']).collect();
+    let (first, others) = groups.split_first()?;
+    let is_grouped =
+        others.is_empty() || first.len() <= 3 && others.iter().all(|group| group.len() == 3);
+    let is_digits = |part: &str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit());
+    let is_number = is_grouped && is_digits(fraction) && groups.iter().copied().all(is_digits);
+    format!("{}.{fraction}", groups.concat()).parse().ok().filter(|_| is_number)
 }
 
 /// The registrable domains of a ranking, the highest first, each once.
 ///
 /// Rankings differ in their columns, and some have no header. So a line's site is its first field that is a host or an
-/// origin. Its rank is the number in a column called `rank`; without one, the order of the lines holds.
-fn ranked_domains(ranking: &str) -> Vec<String> {
-    let rank_column = rank_column(ranking);
-    let rank_in = |line: &str| {
-        crate::record::characters::in_plain_letters(fields(line).nth(rank_column?)?)
-            .parse::<u64>()
-            .ok()
+/// origin. Its rank is the number in a column called `rank`; lines without one follow in their order.
+///
+/// # Errors
+/// `I34` when no notation fits all ranks.
+fn ranked_domains(ranking: &str) -> Result<Vec<String>> {
+    let column = RankColumn::of(ranking);
+    let site_in = |(index, line)| {
+        let rank = column.and_then(|column| column.text_in(index, line));
+        Some((index, rank, fields(line).find_map(domain_in)?))
     };
-    let mut ranked: Vec<(u64, String)> = ranking
-        .lines()
-        .filter_map(|line| {
-            Some((rank_in(line).unwrap_or(u64::MAX), fields(line).find_map(domain_in)?))
-        })
-        .collect();
-    ranked.sort_by_key(|(rank, _)| *rank);
+    let sites: Vec<_> = ranking.lines().enumerate().filter_map(site_in).collect();
+    let ranks = || sites.iter().filter_map(|(index, rank, _)| Some((index, rank.as_deref()?)));
+    // The first of the notations that read furthest.
+    let readable =
+        |notation: &_| ranks().take_while(|(_, rank)| rank_of(rank, *notation).is_some()).count();
+    let notation = NOTATIONS.into_iter().rev().max_by_key(readable).unwrap_or(NOTATIONS[0]);
+    if let Some((index, rank)) = ranks().nth(readable(&notation)) {
+        let what =
+            format!("line {}: the rank `{rank:.40}` is not a number like those above", index + 1);
+        return Err(Error::input(Code::I34, what)
+            .allowed("numbers in one notation, such as 1000, 1000.0 or 1.000")
+            .remedy("correct the rank; if the lines are in order, the highest first, rename the column `rank`"));
+    }
+    let with_number = |(_, rank, domain): (usize, Option<Cow<'_, str>>, String)| {
+        (rank.and_then(|rank| rank_of(&rank, notation)).unwrap_or(f64::INFINITY), domain)
+    };
+    let mut ranked: Vec<(f64, String)> = sites.into_iter().map(with_number).collect();
+    ranked.sort_by(|(one, _), (other, _)| one.total_cmp(other));
     let mut seen = BTreeSet::new();
-    ranked
-        .into_iter()
-        .map(|(_, domain)| domain)
-        .filter(|domain| seen.insert(domain.clone()))
-        .collect()
+    let domains = ranked.into_iter().map(|(_, domain)| domain);
+    Ok(domains.filter(|domain| seen.insert(domain.clone())).collect())
 }
 
 #[cfg(test)]
 mod tests {
+    use super::ranked_domains;
+
     #[test]
     fn the_usual_rankings_give_the_same_domains() {
         for ranking in [
@@ -180,8 +246,20 @@ mod tests {
             "1,elpais.com\n2,marca.com\n",
             "domain\nelpais.com\nmarca.com\n",
             "Top sites, v1.2\n\"Rank\";\"Share\";\"Site\"\n2;0.5;\"Marca.com\"\n1;1.5;\"elpais.com/\"\n",
+            "site,rank\nmarca.com,5000.0\nelpais.com,1000.0\n",
+            "site,rank\nmarca.com,1.000\nelpais.com,500\n",
+            "site,rank\nmarca.com,1000.000\nelpais.com,999.000\n",
+            "site,rank\nmarca.com,\"1,000\"\nelpais.com,500\n",
+            "share;rank;site\n0,1;2,5;marca.com\n0,9;1,0;elpais.com\n",
+            "site,rank\nmarca.com,\nelpais.com,7\n",
         ] {
-            assert_eq!(super::ranked_domains(ranking), ["elpais.com", "marca.com"], "{ranking}");
+            assert_eq!(ranked_domains(ranking).unwrap(), ["elpais.com", "marca.com"], "{ranking}");
         }
+    }
+
+    #[test]
+    fn a_rank_that_cannot_be_read_is_refused_with_its_line() {
+        let refusal = ranked_domains("site,rank\nmarca.com,2.0\nelpais.com,first\n").unwrap_err();
+        assert!(refusal.what().starts_with("line 3: the rank `first`"), "{refusal}");
     }
 }
