@@ -13,7 +13,7 @@ use super::code_lengths::CodeLengths;
 use super::name_columns;
 use super::records::{self, CORNERS_MAX, called, degrees};
 use crate::readers::shapes::{Feature, shape};
-use crate::record::characters::as_name;
+use crate::record::characters::{as_name, is_same_word};
 use crate::record::crs::Crs;
 use crate::record::faults::Faults;
 
@@ -65,6 +65,26 @@ struct Node {
     stray: Option<(f64, f64)>,
 }
 
+/// The name of the first outline of each level and code in one file; another file may be in another language.
+#[derive(Default)]
+struct OutlineNames(BTreeMap<(usize, String), String>);
+
+impl OutlineNames {
+    /// Refuses a second name for a code. The islands of one zone share its name.
+    fn add(&mut self, (depth, label): (usize, &str), code: &str, name: Option<&str>) -> Result<()> {
+        let Some(name) = name.map(as_name).filter(|name| !name.is_empty()) else { return Ok(()) };
+        let first = self.0.entry((depth, code.to_owned())).or_insert_with(|| name.clone());
+        if is_same_word(first, &name) {
+            return Ok(());
+        }
+        let what = format!("the {label} `{code}` is both `{first}` and `{name}`");
+        Err(Error::input(Code::I58, what).allowed("one code for each place").remedy(
+            "give each place its own code, or join two fields in --levels, as in PROVINCE+TOWN. If they are parts \
+             of one zone, name a field that they share after @, as in CODE@CODE",
+        ))
+    }
+}
+
 /// The zones of each level, the finest first.
 #[derive(Clone)]
 pub struct Tree {
@@ -99,6 +119,7 @@ impl Tree {
     ) -> Result<()> {
         let (mut known, mut is_used, mut header) = (None, false, String::new());
         let finest_length = self.nodes[0].keys().next().map(|code| code.chars().count());
+        let mut outlines = OutlineNames::default();
         let read = records::each(path, |names, values, feature| {
             let (find, columns) = known.get_or_insert_with(|| {
                 header = names.join(", ");
@@ -131,16 +152,17 @@ impl Tree {
                     finest.and_then(|finest| zones[finest].as_ref()).is_some_and(|finest| {
                         finest.code == *code && finest.place.columns == place.columns
                     });
-                if let Some(at) =
-                    columns.name_of(names, depth, place, is_record).filter(|_| node.name.is_empty())
-                {
-                    node.name = as_name(values[at]);
+                let name = columns.name_of(names, depth, place, is_record).map(|at| values[at]);
+                if let Some(name) = name.filter(|_| node.name.is_empty()) {
+                    node.name = as_name(name);
                 }
                 match feature {
                     // Authorities and regions are found through their sectors.
                     _ if Some(depth) != finest || depth > 1 => {}
                     Some(feature) if feature.point().is_some() => node.place(feature.point(), grid),
                     Some(feature) => {
+                        let named = outlines.add((depth, &self.labels[depth]), code, name);
+                        faults.keep(named.map_err(|fault| fault.at(path.display())));
                         let drawn = node
                             .draw(code, feature, depth == 0)
                             .map_err(|fault| fault.at(path.display()));

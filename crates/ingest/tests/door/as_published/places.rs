@@ -77,6 +77,28 @@ fn zones_with_lost_zeros_or_points_in_metres_are_refused_with_that_cause() {
 }
 
 #[test]
+fn two_places_with_one_code_are_refused_and_the_parts_of_one_are_joined() {
+    let zones = |names: [&str; 2], level: &str| {
+        let feature = |(name, west): (&str, u8)| {
+            let ring = format!("[[9.{west},45],[9.{west}5,45],[9.{west}5,45.1],[9.{west},45]]");
+            format!(
+                r#"{{"type":"Feature","properties":{{"code":"T1","name":"{name}"}},"geometry":{{"type":"Polygon","coordinates":[{ring}]}}}}"#
+            )
+        };
+        let features: Vec<String> = names.into_iter().zip([1, 2]).map(feature).collect();
+        let file = tempfile::NamedTempFile::with_suffix(".geojson").unwrap();
+        let text = format!(r#"{{"type":"FeatureCollection","features":[{}]}}"#, features.join(","));
+        std::fs::write(&file, text).unwrap();
+        Chosen::hierarchy(&[file.path().to_owned()], &[level.parse().unwrap()], "Land")
+            .map(|chosen| chosen.geography.sectors.len())
+    };
+    let refusal = zones(["Mill", "Harbour"], "tract=code").unwrap_err().to_string();
+    assert!(refusal.contains("`T1` is both `Mill` and `Harbour`"), "{refusal}");
+    assert_eq!(zones(["Mill", "Harbour"], "tract=code@code").unwrap(), 1);
+    assert_eq!(zones(["Mill", "MILL"], "tract=code").unwrap(), 1);
+}
+
+#[test]
 fn geoparquet_gives_zones_in_the_system_that_it_names() {
     // One polygon of one ring with five corners, with the lowest byte first: a square kilometre of Leeds.
     let mut shape = [&[1][..], &[3_u32, 1, 5].map(u32::to_le_bytes).concat()].concat();
