@@ -166,6 +166,9 @@ fn rows(text: &str, names: &[&str]) -> Result<Vec<Numbered>> {
         } else if fields.iter().any(|it| it.contains(char::REPLACEMENT_CHARACTER)) {
             return Err(wrong("it is not in UTF-8, or a cell shows an error")
                 .remedy("save the list in UTF-8"));
+        } else if let Some(control) = fields.iter().find_map(|field| control_in(field)) {
+            let what = format!("it has the control character U+{:04X}", u32::from(control));
+            return Err(wrong(&what).remedy("remove that character, which editors may not show"));
         } else if filled(&fields) > 0 && !is_whole {
             let what = format!("it has {} fields, and the header {}", fields.len(), header.len());
             return Err(wrong(&what).allowed("as many fields in each line"));
@@ -183,6 +186,11 @@ fn rows(text: &str, names: &[&str]) -> Result<Vec<Numbered>> {
             reader.keep_marked_rows();
         }
     }
+}
+
+/// The first control character that is no blank. Names are published, and PostgreSQL and XML cannot hold a NUL.
+fn control_in(field: &str) -> Option<char> {
+    field.chars().find(|letter| letter.is_ascii_control() && !letter.is_whitespace())
 }
 
 impl Row<'_> {
@@ -211,6 +219,13 @@ mod tests {
     fn a_list_that_is_too_long_is_refused_before_its_end() {
         let text = format!("site\n{}\"never closed\n", "a.example\n".repeat(super::ROWS_MOST + 1));
         assert_eq!(super::rows(&text, &["site"]).unwrap_err().code(), "I46");
+    }
+
+    #[test]
+    fn a_control_character_in_a_name_is_refused_with_its_line() {
+        let text = "site,name\na.example,A\tshop\nb.example,B\0shop\n";
+        let refusal = super::rows(text, &["site"]).unwrap_err();
+        assert_eq!(refusal.what(), "line 3: it has the control character U+0000");
     }
 
     #[test]
