@@ -3,6 +3,7 @@
 pub(crate) mod column_contract;
 pub(crate) mod disk_space;
 pub(crate) mod file_versions;
+pub(crate) mod iceberg;
 pub(crate) mod mixed_conventions;
 pub(crate) mod objection_age;
 pub(crate) mod objection_matches;

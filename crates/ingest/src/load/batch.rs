@@ -17,7 +17,7 @@ use vault::instance::Instance;
 use vault::lock::{VaultLock, WhileRead};
 use vault::manifest::PeriodRecord;
 
-use crate::checks::objection_age;
+use crate::checks::{iceberg, objection_age};
 use crate::load::attempt::Attempt;
 use crate::load::file_choice::{Scope, choose, of_month, take_loaded, with_rows};
 use crate::load::list_versions::{Arrival, Lists};
@@ -266,6 +266,7 @@ fn load(
     };
     let stores = Stores::new()?;
     let claimed = discovery::discover(&stores, sources, &mappings)?;
+    iceberg::check_no_table(&stores, &claimed)?;
     let is_alone = claimed.iter().all(|(_, mapping)| !mapping.class.is_of_days());
     let Due { files: claimed, notes, period } = match scope {
         Scope::Waiting(_) => Due { files: claimed, notes: Vec::new(), period: None },
