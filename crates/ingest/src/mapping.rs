@@ -22,6 +22,7 @@ use crate::store::Beside;
 use vault::manifest::Basis;
 
 mod accounts;
+mod cell_numbers;
 mod contract_mode;
 mod csv_options;
 pub(crate) mod folder;
@@ -36,6 +37,7 @@ mod time_format;
 mod web;
 
 pub use accounts::Accounts;
+pub use cell_numbers::CellNumbers;
 pub use contract_mode::ContractMode;
 pub use csv_options::CsvOptions;
 pub use month_names::MonthNames;
@@ -179,6 +181,8 @@ struct Keys {
     months: Vec<String>,
     decimal: Option<char>,
     thousands: Option<char>,
+    birth_date: Option<TimeFormat>,
+    cell_numbers: Option<CellNumbers>,
     duration: Option<DurationUnit>,
     #[serde(default)]
     values: Values,
@@ -351,6 +355,8 @@ impl Mapping {
             months: keys.months,
             decimal: keys.decimal,
             thousands: keys.thousands,
+            birth_date: keys.birth_date,
+            cell_numbers: keys.cell_numbers,
             duration: keys.duration,
             has_seconds,
             values: keys.values,

@@ -7,6 +7,7 @@ use jiff::tz::TimeZone;
 use serde::de::{DeserializeOwned, Error as _};
 use serde::{Deserialize, Deserializer};
 
+use super::cell_numbers::CellNumbers;
 use super::month_names::MonthNames;
 use super::time_format::{self, TimeFormat};
 use crate::record::characters::is_same_word;
@@ -26,6 +27,10 @@ pub struct Spelling {
     pub home: TimeZone,
     /// How dates are written; the first that fits counts.
     pub dates: Vec<TimeFormat>,
+    /// How dates of birth are written, if the mapping says that `birth_year` has nothing else.
+    pub birth_date: Option<TimeFormat>,
+    /// The base of cell ids, if they are read as numbers.
+    pub cell_numbers: Option<CellNumbers>,
     /// The decimal separator.
     pub decimal: char,
     /// The thousands separator; `None` when there is none.
@@ -137,6 +142,10 @@ pub struct SpellingKeys {
     pub zone: Option<String>,
     /// `date`.
     pub date: Option<OneOrMore<TimeFormat>>,
+    /// `birth_date`.
+    pub birth_date: Option<TimeFormat>,
+    /// `cell_numbers`.
+    pub cell_numbers: Option<CellNumbers>,
     /// `months`.
     pub months: Vec<String>,
     /// `decimal`.
@@ -207,6 +216,8 @@ impl SpellingKeys {
         });
         time_format::check("time", &times)?;
         time_format::check("date", &dates)?;
+        let birth_date = self.birth_date.map(|format| format.with_months(&months));
+        time_format::check("birth_date", birth_date.as_slice())?;
         let zone = match self.zone.as_deref() {
             None => None,
             Some("local") => Some(home.clone()),
@@ -236,6 +247,8 @@ impl SpellingKeys {
             zone,
             home: home.clone(),
             dates,
+            birth_date,
+            cell_numbers: self.cell_numbers,
             decimal,
             thousands,
             says_marks: self.decimal.is_some() || thousands.is_some(),
@@ -277,7 +290,7 @@ impl Spelling {
     /// Whether dates may have the last two digits of their year alone.
     #[must_use]
     pub fn has_short_years(&self) -> bool {
-        self.dates.iter().any(TimeFormat::has_short_years)
+        self.dates.iter().chain(&self.birth_date).any(TimeFormat::has_short_years)
     }
 
     /// The words of a column in addition to the built-in ones: each with what it means, `None` for no value.

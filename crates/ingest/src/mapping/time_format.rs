@@ -23,6 +23,8 @@ pub const EARLIEST: i16 = 1880;
 pub enum TimeFormat {
     /// Units since 1970, of this many nanoseconds each: 1, 1,000, 1,000,000 or 1,000,000,000.
     Epoch(i64),
+    /// Whole days since 1970, as Avro and Kafka write dates.
+    EpochDays,
     /// RFC 3339, with a space or a `T`; a date alone is one of ISO 8601.
     Rfc3339,
     /// Days since 30 December 1899, as spreadsheets count them.
@@ -98,13 +100,14 @@ impl<'de> Deserialize<'de> for TimeFormat {
             "epoch_ms" => Self::Epoch(1_000_000),
             "epoch_us" => Self::Epoch(1_000),
             "epoch_ns" => Self::Epoch(1),
+            "epoch_days" => Self::EpochDays,
             "rfc3339" => Self::Rfc3339,
             "excel" => Self::Excel,
             pattern if pattern.contains('%') => Self::pattern(pattern),
             _ => {
                 let what = format!(
-                    "\"{text}\" is not known: use epoch_s, epoch_ms, epoch_us, epoch_ns, rfc3339, excel or a \
-                     pattern such as %d/%m/%Y %H:%M:%S"
+                    "\"{text}\" is not known: use epoch_s, epoch_ms, epoch_us, epoch_ns, epoch_days, rfc3339, excel \
+                     or a pattern such as %d/%m/%Y %H:%M:%S"
                 );
                 return Err(serde::de::Error::custom(what));
             }
@@ -135,6 +138,7 @@ impl TimeFormat {
     pub fn read(&self, text: &str, decimal: char) -> Option<Written> {
         match self {
             Self::Epoch(unit) => since_1970(text, decimal, *unit).map(Written::Instant),
+            Self::EpochDays => day_since_1970(text).map(Written::Day),
             Self::Rfc3339 => iso(text),
             Self::Excel => of_spreadsheet(text, decimal).map(Written::Clock),
             Self::Pattern(pattern) => pattern.read(text),
@@ -171,6 +175,7 @@ impl TimeFormat {
             Self::Epoch(1_000_000) => "epoch_ms",
             Self::Epoch(1_000) => "epoch_us",
             Self::Epoch(_) => "epoch_ns",
+            Self::EpochDays => "epoch_days",
             Self::Rfc3339 => "rfc3339",
             Self::Excel => "excel",
             Self::Pattern(it) => &it.text,
@@ -182,6 +187,7 @@ impl TimeFormat {
         const THEN: Timestamp = Timestamp::constant(1_109_916_428, 0);
         match self {
             Self::Epoch(unit) => (THEN.as_nanosecond() / i128::from(*unit)).to_string(),
+            Self::EpochDays => (THEN.as_second() / 86_400).to_string(),
             Self::Rfc3339 => THEN.to_string(),
             Self::Excel => "38415.2549537".to_owned(),
             Self::Pattern(it) => strtime::format(&it.text, &THEN.to_zoned_datetime(TimeZone::UTC))
@@ -435,6 +441,13 @@ fn since_1970(text: &str, decimal: char, unit: i64) -> Option<Timestamp> {
     let part = part / 10_i128.pow(u32::try_from(digits.len()).ok()?);
     let whole = i128::from(whole.parse::<i64>().ok()?) * i128::from(unit);
     Timestamp::from_nanosecond(whole + part).ok()
+}
+
+/// A whole number of days since 1970, which is negative before.
+fn day_since_1970(text: &str) -> Option<Date> {
+    let days: i32 = text.strip_suffix(".0").unwrap_or(text).parse().ok()?;
+    let since = SignedDuration::from_hours(24 * i64::from(days));
+    Date::constant(1970, 1, 1).checked_add(since).ok().filter(|day| day.year() >= EARLIEST)
 }
 
 /// What a cell of a spreadsheet shows once its format is lost.

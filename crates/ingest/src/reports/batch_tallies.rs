@@ -168,7 +168,7 @@ impl Book {
             let what = format!("too many rows are wrong: {reasons}, of {}", tally.read);
             let mut own = self.files.iter().filter(|it| it.0.mapping.name == mapping.name);
             let is_json = own.all(|it| is_json(mapping, &it.0.label));
-            let remedy = tally.remedy(mapping.class, is_json);
+            let remedy = [tally.remedy(mapping.class, is_json), on_cell_numbers(tally)].concat();
             let error = Error::input(Code::I41, what)
                 .at(self.first_place(mapping))
                 .allowed(format!("max_bad_share = {} of the rows", mapping.bad_share_max))
@@ -279,6 +279,15 @@ impl Book {
         let waiting: Vec<_> = self.files.iter().map(|it| (it.0.clone(), &it.1)).collect();
         Quarantine::write(folder, batch, period, &waiting)
     }
+}
+
+/// A further remedy if most wrong rows have an unknown cell.
+fn on_cell_numbers(tally: &Tally) -> &'static str {
+    if 2 * tally.count(Reason::UnknownCell) <= tally.counts(true).values().sum::<u64>() {
+        return "";
+    }
+    ". If one of the two pads its ids with zeros or writes them in hexadecimal, set cell_numbers = \"decimal\" or \
+     \"hexadecimal\" in its mapping"
 }
 
 /// How many lines the sheets of old and new spreadsheets have: what a file had beyond them is gone.

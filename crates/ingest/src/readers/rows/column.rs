@@ -19,7 +19,8 @@ use jiff::tz::TimeZone;
 use jiff::{Timestamp, ToSpan};
 
 use super::reading::{Reading, Value, days_since_1970, is_of_calendar, shown_in};
-use crate::mapping::TimeFormat;
+use super::without_nought;
+use crate::mapping::{CellNumbers, TimeFormat};
 use crate::readers::unreadable_values::{BEYOND, NO_HOUR};
 use crate::record::schema::Kind;
 
@@ -121,7 +122,13 @@ pub fn read(values: &ArrayRef, reading: &Reading<'_>) -> Result<Column, ArrowErr
         values
     };
     match reading.kind {
-        Kind::Text | Kind::Geometry | Kind::Code(_) => texts(values, reading),
+        Kind::Text | Kind::Geometry | Kind::Code(_) => {
+            let column = texts(values, reading)?;
+            Ok(match reading.cell_numbers() {
+                Some(base) => cells_in_decimal(column, base),
+                None => column,
+            })
+        }
         Kind::Flag => flags(values, reading),
         Kind::Time => times(values, reading),
         Kind::Day => days(values, reading).map(of_calendar),
@@ -167,6 +174,18 @@ pub fn read(values: &ArrayRef, reading: &Reading<'_>) -> Result<Column, ArrowErr
             Ok(each(&as_texts(values, reading.decimal())?, reading, Reading::birth_year))
         }
     }
+}
+
+/// Cell ids as decimal numbers; one that is no number is unreadable.
+fn cells_in_decimal(column: Column, base: CellNumbers) -> Column {
+    let mut unreadable = column.unreadable;
+    let in_decimal = |(row, id): (usize, Option<&str>)| {
+        let number = base.in_decimal(without_nought(id?));
+        note(row, id, number.map_or(Value::Unreadable, Value::Read), &mut unreadable)
+    };
+    let ids: StringArray =
+        column.values.as_string::<i32>().iter().enumerate().map(in_decimal).collect();
+    Column { values: Arc::new(ids), unreadable, ..column }
 }
 
 /// Bytes as texts, with a replacement character for invalid bytes: a text that contains it is unreadable.

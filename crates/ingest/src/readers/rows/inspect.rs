@@ -120,7 +120,16 @@ fn unreadable(file: &SourceFile, column: &Column, values: &[Unreadable]) -> Erro
         column.name,
         shapes.join(", ")
     );
+    let is_of_days =
+        |shape: &String| matches!(shape.trim_start_matches('-'), "999" | "9999" | "99999");
     let remedy = match column.kind {
+        Kind::Day | Kind::BirthYear if shapes.iter().all(is_of_days) => {
+            let key = if column.kind == Kind::Day { "date" } else { "birth_date" };
+            format!(
+                "set their format in the mapping (`{key}`): \"epoch_days\" for days since 1970, or \"excel\" for a \
+                 spreadsheet's days; a year must be one such as 2026, and not of another calendar"
+            )
+        }
         Kind::Day | Kind::BirthYear => format!(
             "set their format in the mapping (`date`), with years such as 2026: dates in another calendar must be \
              converted first; declare a placeholder date exactly as it appears in the file: values = {{ {} = {{ \

@@ -10,7 +10,7 @@ use jiff::tz::{AmbiguousOffset, TimeZone};
 use jiff::{SignedDuration, Timestamp, ToSpan};
 
 use super::without_nought;
-use crate::mapping::{Spelling, TimeFormat, Written};
+use crate::mapping::{CellNumbers, Spelling, TimeFormat, Written};
 use crate::record::characters::{in_plain_letters, is_same_word};
 use crate::record::schema::{Column, Kind};
 
@@ -28,6 +28,8 @@ const BIRTH_YEARS: std::ops::RangeInclusive<i16> = 1880..=2100;
 pub struct Reading<'mapping> {
     /// What the values are.
     pub kind: Kind,
+    /// The canonical name of the column.
+    name: &'static str,
     spelling: &'mapping Spelling,
     /// Words with their meanings; `None` for no value.
     words: Vec<(&'mapping str, Option<&'mapping str>)>,
@@ -80,6 +82,7 @@ impl<'mapping> Reading<'mapping> {
         }
         Self {
             kind: column.kind,
+            name: column.name,
             spelling,
             are_words_ascii: words.iter().all(|(word, _)| word.is_ascii()),
             words,
@@ -123,6 +126,12 @@ impl<'mapping> Reading<'mapping> {
     fn written(&self, format: &TimeFormat, text: &str) -> Option<Written> {
         let is_short = self.has_noughts && format.noughts(text) == Some(false);
         format.read(text, self.spelling.decimal).filter(|_| !is_short)
+    }
+
+    /// The base of the values, if they are cell ids that the mapping reads as numbers.
+    #[must_use]
+    pub fn cell_numbers(&self) -> Option<CellNumbers> {
+        self.spelling.cell_numbers.filter(|_| self.name == "cell_id")
     }
 
     /// The decimal separator.
@@ -216,6 +225,9 @@ impl<'mapping> Reading<'mapping> {
 
     /// A whole number; a zero fraction is ignored.
     pub fn integer(&self, text: &str) -> Option<i64> {
+        if self.name == "bytes" && text.ends_with(['M', 'G', 'T']) {
+            return scaled_bytes(text);
+        }
         let text = self.without_thousands(text)?;
         let (whole, fraction) = text.split_once(self.spelling.decimal).unwrap_or((&text, ""));
         // If the mapping gives no thousands separator, 12.000 may be twelve thousand.
@@ -315,9 +327,17 @@ impl<'mapping> Reading<'mapping> {
 
     /// The year of a birth, or of the date of one.
     pub fn birth_year(&self, text: &str) -> Option<i64> {
-        let year = self.integer(text).and_then(|it| i16::try_from(it).ok());
-        let is_birth = |it: &i16| BIRTH_YEARS.contains(it);
-        let year = year.filter(is_birth).or_else(|| self.date(text).map(Date::year));
+        let is_birth = |year: &i16| BIRTH_YEARS.contains(year);
+        let year = if let Some(format) = &self.spelling.birth_date {
+            self.date_in(format, text).map(Date::year)
+        } else {
+            // 2015 may be a child's year or a day of 1975, so only `birth_date` makes numbers days.
+            let mut formats =
+                self.spelling.dates.iter().filter(|format| **format != TimeFormat::EpochDays);
+            let of_date = || formats.find_map(|format| self.date_in(format, text)).map(Date::year);
+            let number = self.integer(text).and_then(|number| i16::try_from(number).ok());
+            number.filter(is_birth).or_else(of_date)
+        };
         year.filter(is_birth).map(i64::from)
     }
 
@@ -334,18 +354,19 @@ impl<'mapping> Reading<'mapping> {
     }
 
     fn date(&self, text: &str) -> Option<Date> {
-        let read = |format: &TimeFormat| {
-            Some(match self.written(format, text)? {
-                // Midnight means the date that is written, whatever offset follows it.
-                Written::Instant(at) => match text.parse::<jiff::civil::DateTime>() {
-                    Ok(clock) if clock.time() == jiff::civil::Time::midnight() => clock.date(),
-                    _ => self.date_of(at),
-                },
-                Written::Clock(at) => at.date(),
-                Written::Day(day) => day,
-            })
-        };
-        self.spelling.dates.iter().find_map(read)
+        self.spelling.dates.iter().find_map(|format| self.date_in(format, text))
+    }
+
+    fn date_in(&self, format: &TimeFormat, text: &str) -> Option<Date> {
+        Some(match self.written(format, text)? {
+            // Midnight means the date that is written, whatever offset follows it.
+            Written::Instant(at) => match text.parse::<jiff::civil::DateTime>() {
+                Ok(clock) if clock.time() == jiff::civil::Time::midnight() => clock.date(),
+                _ => self.date_of(at),
+            },
+            Written::Clock(at) => at.date(),
+            Written::Day(day) => day,
+        })
     }
 
     /// The date that an instant stands for in a column of dates: systems write them as midnight, of UTC or of the
@@ -394,6 +415,16 @@ impl<'mapping> Reading<'mapping> {
 }
 
 const DAY_MS: i64 = 86_400_000;
+
+/// Bytes as nfdump writes them from a million on: `6.9 M`, in powers of 1,000 and with one decimal.
+fn scaled_bytes(text: &str) -> Option<i64> {
+    let units = [('M', 1_000_000), ('G', 1_000_000_000), ('T', 1_000_000_000_000_i64)];
+    let (number, unit) =
+        units.into_iter().find_map(|(letter, unit)| Some((text.strip_suffix(letter)?, unit)))?;
+    let (whole, tenth) = number.trim_end().split_once('.').filter(|(_, tenth)| tenth.len() == 1)?;
+    let tenths: u32 = [whole, tenth].concat().parse().ok()?;
+    i64::from(tenths).checked_mul(unit / 10)
+}
 
 /// A text whose time of day is 24:00, with 00:00 in its place.
 fn without_24(text: &str) -> Option<String> {

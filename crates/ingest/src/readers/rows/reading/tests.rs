@@ -234,3 +234,25 @@ fn a_mapping_says_what_an_operator_writes() {
         ],
     );
 }
+
+#[test]
+fn bytes_may_be_scaled_as_nfdump_does() {
+    let expected =
+        [("6.9 M", "6900000"), ("1.0 G", "1000000000"), ("512", "512"), ("6.9", "?"), ("M", "?")];
+    check(&mapping("events", ""), "bytes", &expected);
+}
+
+#[test]
+fn dates_may_be_days_since_1970_and_a_year_of_birth_is_never_taken_for_one() {
+    let days = mapping("customers", "date = \"epoch_days\"");
+    let dates = [
+        ("20454", "2026-01-01"),
+        ("-1", "1969-12-31"),
+        ("2932896", "9999-12-31"),
+        ("20260101", "?"),
+    ];
+    check(&days, "end_date", &dates);
+    check(&days, "birth_year", &[("2015", "2015"), ("0", "?")]);
+    let births = mapping("customers", "birth_date = \"epoch_days\"");
+    check(&births, "birth_year", &[("2015", "1975"), ("-365", "1969")]);
+}
