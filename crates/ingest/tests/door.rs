@@ -20,6 +20,7 @@ mod door {
     mod facts;
     mod fixture;
     mod formats;
+    mod forms;
     mod fuzz;
     mod growing;
     mod habits;

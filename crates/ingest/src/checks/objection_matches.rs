@@ -243,8 +243,8 @@ impl Listed {
         let otherwise: BTreeSet<u64> = otherwise.filter_map(|it| self.row_of(it.own)).collect();
         if !otherwise.is_empty() {
             let what = format!(
-                "{} lines of the list of objections would match a customer with different leading zeros or in a \
-                 different case: rows {}",
+                "{} lines of the list of objections would match a customer with or without `imsi-`, with different \
+                 leading zeros or in a different case: rows {}",
                 otherwise.len(),
                 first_of(&otherwise)
             );

@@ -53,6 +53,7 @@ mod days;
 mod guests;
 mod hold;
 mod homes;
+mod imsi_spellings;
 mod lasting_ids;
 mod late_parts;
 mod late_rows;
@@ -519,8 +520,21 @@ impl<'door> Load<'door> {
             (_, Some(file)) if cells.is_empty() => {
                 missing(Code::I47, "no cell is known", file, Class::Cells, &Exclusions::new())
             }
-            _ => Ok(()),
+            _ => first(Class::Customers).map_or(Ok(()), |list| self.check_roles(list, out)),
         }
+    }
+
+    /// Refuses a list that loads nobody and leaves roles empty: its column is wrong, and no events are there to show it.
+    fn check_roles(&self, list: &SourceFile, out: &Exclusions) -> Result<()> {
+        let Some(sims) = out.get("unknown_role").filter(|_| self.record.persons == 0) else {
+            return Ok(());
+        };
+        let what =
+            format!("nobody is loaded for {}: {sims} SIMs have an empty sim_role", self.period);
+        Err(Error::input(Code::I42, what).at(list.mapping.path.display()).remedy(
+            "map another column, or, if those SIMs are phones, set values = { sim_role = { phone = [\"\"] } } in the \
+             mapping; nothing of this batch was loaded",
+        ))
     }
 
     /// The days whose rows the batch replaces.

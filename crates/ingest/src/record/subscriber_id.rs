@@ -43,8 +43,8 @@ impl SubscriberId<'_> {
         is_number(&self.0) && self.0.len() < 15
     }
 
-    /// What else may mean the same id, as another program writes it: with fewer or more leading zeros, or in another
-    /// case.
+    /// What else may mean the same id, as another program writes it: with fewer or more leading zeros, in another
+    /// case, or as [`Self::other_imsi_spelling`].
     pub fn variants(&self) -> impl Iterator<Item = SubscriberId<'static>> + '_ {
         let bare = self.0.trim_start_matches('0');
         let is_number = !bare.is_empty() && self.0.bytes().all(|it| it.is_ascii_digit());
@@ -52,7 +52,22 @@ impl SubscriberId<'_> {
             (0..if is_number { NOUGHTS + 1 } else { 0 }).map(move |it| "0".repeat(it) + bare);
         let cased = [self.0.to_lowercase(), self.0.to_uppercase()];
         let all = padded.chain(cased).filter(|it| *it != self.0);
-        all.map(|it| SubscriberId(Cow::Owned(it)))
+        all.map(|it| SubscriberId(Cow::Owned(it))).chain(self.other_imsi_spelling())
+    }
+
+    /// The digits of an IMSI that is written as a 5G core does, `imsi-234150000000001`, and the reverse.
+    ///
+    /// The two are not read as one id, because that would change the pseudonyms of stored people and objectors.
+    #[must_use]
+    pub fn other_imsi_spelling(&self) -> Option<SubscriberId<'static>> {
+        let is_imsi = |digits: &str| IMSI_DIGITS.contains(&digits.len()) && is_number(digits);
+        let other = match self.0.split_at_checked(SUPI_PREFIX.len()) {
+            Some((prefix, digits)) if prefix.eq_ignore_ascii_case(SUPI_PREFIX) => {
+                is_imsi(digits).then(|| digits.to_owned())
+            }
+            _ => is_imsi(&self.0).then(|| format!("{SUPI_PREFIX}{}", self.0)),
+        };
+        other.map(|text| SubscriberId(Cow::Owned(text)))
     }
 
     /// Whether a spreadsheet may have rounded many ids to this one: it keeps six digits where it writes powers of ten,
@@ -310,6 +325,12 @@ impl IdReader {
         own.or_else(|| blanks_alone.then_some(digits))
     }
 }
+
+/// What a 5G core writes before an IMSI.
+const SUPI_PREFIX: &str = "imsi-";
+
+/// An IMSI has 15 digits, and in a few networks 14.
+const IMSI_DIGITS: std::ops::RangeInclusive<usize> = 14..=15;
 
 /// 8 leading zeros: no customer number has more.
 const NOUGHTS: usize = 8;

@@ -5,6 +5,7 @@
 use std::collections::BTreeMap;
 
 use super::Load;
+use super::imsi_spellings::{OtherSpelling, PrefixedIds};
 use crate::people::roster::{Changes, Target};
 use crate::places::cells::Cells;
 use crate::places::countries::Countries;
@@ -12,6 +13,7 @@ use crate::readers::rows::{Chunk, text_of, value_of, without_nought};
 use crate::record::calendar::ALWAYS;
 use crate::record::fields::events;
 use crate::record::network_codes::country_of;
+use crate::record::subscriber_id::SubscriberId;
 use crate::sources::discovery::SourceFile;
 use error::Result;
 use vault::guests;
@@ -28,6 +30,7 @@ impl Load<'_> {
         // A visitor cannot have consented.
         let keeps = |it: &&SourceFile| it.mapping.keeps_visitors && !it.mapping.basis.is_consent();
         let (keeps_stays, mut found) = (self.keeps_stays(), BTreeMap::<u128, u16>::new());
+        let mut prefixed = PrefixedIds::default();
         for file in files.filter(keeps).filter(|_| keeps_stays) {
             self.record.keeps_visitors = true;
             let is_foreign = |it: &i64| countries.has(*it) && !file.mapping.home_mcc.contains(it);
@@ -36,12 +39,16 @@ impl Load<'_> {
                     let country = value_of(chunk.integer(events::MCC), row).map(country_of);
                     let country = country.filter(is_foreign).and_then(|it| u16::try_from(it).ok());
                     let Some(country) = country else { continue };
-                    let Some(name) = load.unknown_sim(chunk, row, cells) else { continue };
+                    let Some((id, name)) = load.unknown_sim(chunk, row, cells) else { continue };
+                    if load.other_spelling(&id, file, &mut prefixed)? != OtherSpelling::Unknown {
+                        continue;
+                    }
                     found.entry(name).and_modify(|it| *it = country.min(*it)).or_insert(country);
                 }
                 Ok(())
             })?;
         }
+        prefixed.check(found.keys().copied())?;
         if found.is_empty() {
             return Ok(());
         }
@@ -63,14 +70,19 @@ impl Load<'_> {
         Ok(())
     }
 
-    /// The pseudonym of a row of the period in one of `cells`, unless it is known or objected.
-    fn unknown_sim(&self, chunk: &Chunk, row: usize, cells: &Cells) -> Option<u128> {
+    /// The id and the pseudonym of a row of the period in one of `cells`, unless it is known or objected.
+    fn unknown_sim<'rows>(
+        &self,
+        chunk: &'rows Chunk,
+        row: usize,
+        cells: &Cells,
+    ) -> Option<(SubscriberId<'rows>, u128)> {
         let day = self.calendar.locate(value_of(chunk.integer(events::TIME), row)?)?.day;
         cells.deployment(without_nought(text_of(chunk.text(events::CELL_ID), row)?), day).ok()?;
         let id = self.ids.read(text_of(chunk.text(events::SUBSCRIBER_ID), row)).ok()?;
         let name = self.pseudonymiser.subscriber(&id);
         (self.people.register.find(name).is_empty() && !self.permissions.objects(&id))
-            .then_some(name)
+            .then_some((id, name))
     }
 
     /// The ordinals of all guests of the period.

@@ -8,6 +8,7 @@ use jiff::civil::Date;
 use roaring::{RoaringBitmap, RoaringTreemap};
 
 use super::Load;
+use super::imsi_spellings::{OtherSpelling, PrefixedIds};
 use crate::checks::objection_matches::Listed;
 use crate::mapping::Mapping;
 use crate::people::customer_corrections::Told;
@@ -515,7 +516,7 @@ impl<'door> Load<'door> {
         files: impl Iterator<Item = &'file SourceFile>,
     ) -> Result<()> {
         let (mut names, mut objected): (Vec<u128>, Vec<u128>) = (Vec::new(), Vec::new());
-        let mut distinct = 0;
+        let (mut distinct, mut prefixed) = (0, PrefixedIds::default());
         for file in files.filter(|it| it.mapping.people_from_rows) {
             let of_events = file.mapping.class == Class::Events;
             let id_field = if of_events { events::SUBSCRIBER_ID } else { web::SUBSCRIBER_ID };
@@ -534,7 +535,13 @@ impl<'door> Load<'door> {
                 for id in ids {
                     let name = load.pseudonymiser.subscriber(&id);
                     match load.people.register.find(name).first() {
-                        None if !load.permissions.objects(&id) => names.push(name),
+                        None if !load.permissions.objects(&id) => {
+                            match load.other_spelling(&id, file, &mut prefixed)? {
+                                OtherSpelling::Unknown => names.push(name),
+                                OtherSpelling::Listed(other) => objected.extend([name, other]),
+                                OtherSpelling::Objects => {}
+                            }
+                        }
                         Some((_, Status::FORETOLD)) => objected.push(name),
                         _ => {}
                     }
@@ -552,6 +559,7 @@ impl<'door> Load<'door> {
             list.sort_unstable();
             list.dedup();
         }
+        prefixed.check(names.iter().copied())?;
         let target = |(position, name): (usize, &u128)| {
             (*name, ALWAYS, Target::Fresh { position, consent: false })
         };
