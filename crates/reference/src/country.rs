@@ -174,6 +174,52 @@ mod tests {
         );
     }
 
+    /// What the lines of one kind at the end of the pack's list say of a key.
+    fn stated(kind: &str, key: &str) -> Option<&'static str> {
+        let start = format!("# {kind};{key};");
+        pack::COUNTRIES.lines().find_map(|line| line.strip_prefix(&start)?.split(';').next())
+    }
+
+    #[test]
+    fn every_weekend_is_that_of_cldr_or_a_stated_exception() {
+        let week = |country: &Country, weekend: &str| {
+            let names = WeekNames { weekend: weekend.to_owned(), ..country.week.into() };
+            Week::try_from(names).ok()
+        };
+        for country in Country::all() {
+            let weekend = stated("other weekend", country.code)
+                .or_else(|| stated("weekend in CLDR", country.code))
+                .or_else(|| stated("weekend in CLDR", "001"));
+            assert_eq!(Some(country.week), week(country, weekend.unwrap()), "{}", country.name);
+        }
+        for (code, weekend) in [("LY", "friday saturday"), ("MR", "saturday sunday")] {
+            let country = Country::named(code).unwrap();
+            assert_eq!(Some(country.week), week(country, weekend), "{code}");
+        }
+    }
+
+    #[test]
+    fn every_network_code_has_one_country_unless_it_is_stated_as_shared() {
+        let holders = |mcc: u16| {
+            let all = Country::all().iter().filter(|country| country.home_mcc.contains(&mcc));
+            all.map(|country| country.code).collect::<Vec<_>>().join(" ")
+        };
+        for country in Country::all() {
+            for mcc in &country.home_mcc {
+                let expected = stated("shared code", &mcc.to_string()).unwrap_or(country.code);
+                assert_eq!(holders(*mcc), expected, "{mcc}");
+            }
+        }
+        assert_eq!([206, 255, 259, 270, 338].map(holders), ["BE", "UA", "MD", "LU", "JM"]);
+    }
+
+    #[test]
+    fn hong_kong_and_macao_rest_on_good_friday() {
+        for code in ["HK", "MO"] {
+            assert!(Country::named(code).unwrap().calendar().is_free(date(2026, 4, 3)), "{code}");
+        }
+    }
+
     #[test]
     fn britain_has_the_eight_bank_holidays_of_england_and_wales() {
         let calendar = Country::named("GB").unwrap().calendar();
