@@ -5,11 +5,13 @@ mod client_certificate;
 mod host_name;
 mod locks;
 mod maps;
+mod password_file;
 mod recall;
 mod sessions;
 mod sources;
 mod tls_settings;
 mod trust;
+mod variables;
 mod watch;
 
 use std::collections::{BTreeMap, BTreeSet};

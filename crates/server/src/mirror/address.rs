@@ -6,6 +6,7 @@
 
 use std::collections::BTreeMap;
 use std::ffi::OsString;
+use std::path::PathBuf;
 use std::time::Duration;
 
 use error::{Code, Error, Result};
@@ -17,7 +18,8 @@ use tokio_postgres::{Client, Config};
 
 use super::tls_settings::{TlsSettings, in_home};
 use super::trust::{Trust, refusal};
-use super::{chain, client_certificate};
+use super::variables::{self, Variables};
+use super::{chain, client_certificate, password_file};
 
 /// 30 s: for a connection and its login, unless the address has `connect_timeout`.
 const PATIENCE: Duration = Duration::from_secs(30);
@@ -65,6 +67,8 @@ const NEGOTIATIONS: [(&str, SslNegotiation); 2] =
 /// An address that was read.
 struct Address {
     config: Config,
+    /// The password file, if one is named.
+    password_file: Option<PathBuf>,
     mode: Option<Mode>,
     /// Whether `PGREQUIRESSL` forbids a plain connection where no mode is stated.
     requires_tls: bool,
@@ -84,11 +88,7 @@ pub async fn connect(address: &str) -> Result<Client> {
     let address = Address::read(address, &variables).map_err(unusable)?;
     let (mode, tls) = (address.mode(), address.connector().map_err(unusable)?);
     let mut config = address.config;
-    if config.get_password().is_none()
-        && let Some(password) = std::env::var_os("PGPASSWORD")
-    {
-        config.password(password.to_string_lossy().as_bytes());
-    }
+    let ignored_file = password_file::fill(&mut config, address.password_file).map_err(unusable)?;
     config.application_name("quorate mirror");
     let attempts: &[SslMode] = match mode {
         Mode::Disable => &[SslMode::Disable],
@@ -115,13 +115,17 @@ pub async fn connect(address: &str) -> Result<Client> {
         }
     }
     causes.dedup();
-    Err(unusable(causes.join("; then ")))
+    let causes = causes.join("; then ");
+    Err(unusable(match ignored_file {
+        Some(reason) => format!("{causes}; {reason}"),
+        None => causes,
+    }))
 }
 
 fn unusable(cause: impl std::fmt::Display) -> Error {
     Error::input(Code::I69, format!("the database cannot be used: {cause}")).allowed(
-        "postgres://user@host:port/database?sslmode=MODE&sslrootcert=FILE, with the password in PGPASSWORD; \
-         without sslmode, another machine needs verify-full",
+        "postgres://user@host:port/database?sslmode=MODE&sslrootcert=FILE, with the password in PGPASSWORD \
+         or ~/.pgpass; without sslmode, another machine needs verify-full",
     )
 }
 
@@ -135,22 +139,23 @@ pub fn check_address(address: &str) -> Result<(), String> {
 
 impl Address {
     /// The address takes precedence over the variables of the environment.
-    fn read(text: &str, variables: &BTreeMap<String, String>) -> Result<Self, String> {
+    fn read(text: &str, variables: &Variables) -> Result<Self, String> {
         let (mut rest, parameters) = parameters(text);
         let mut settings = TlsSettings::of_variables(variables)?;
+        if parameters.iter().all(|parameter| parameter.key != "port") {
+            variables::add_port_to_url(&mut rest, variables)?;
+        }
+        let mut password_file = variables.get("PGPASSFILE").cloned();
         for Parameter { key, value, text } in parameters {
-            if !settings.take(&key, &value) {
+            if key == "passfile" {
+                password_file = Some(value);
+            } else if !settings.take(&key, &value) {
                 rest += text;
             }
         }
         settings.check_limits()?;
         let mut config: Config = rest.parse().map_err(|it: tokio_postgres::Error| chain(&it))?;
-        if config.get_hosts().is_empty() {
-            // TLS needs a name.
-            for host in config.get_hostaddrs().to_vec() {
-                config.host(host.to_string());
-            }
-        }
+        variables::fill(&mut config, variables)?;
         if let Some(binding) = settings.choice("channel_binding", &BINDINGS)? {
             config.channel_binding(binding);
         }
@@ -159,6 +164,7 @@ impl Address {
         }
         let address = Self {
             config,
+            password_file: password_file.filter(|path| !path.is_empty()).map(PathBuf::from),
             mode: settings.choice("sslmode", &MODES)?,
             requires_tls: settings.switch("requiressl")?.unwrap_or(false),
             sends_name: settings.switch("sslsni")?.unwrap_or(true),
@@ -338,6 +344,30 @@ mod tests {
             [mode("host=db"), mode("host=db sslmode=require")],
             [Mode::Disable, Mode::Require]
         );
+    }
+
+    #[test]
+    fn variables_give_what_the_address_leaves_out() {
+        let given =
+            "PGHOST=far PGPORT=6000 PGUSER=ada PGDATABASE=copy PGPASSWORD=word PGPASSFILE=/file";
+        let pairs = given.split(' ').filter_map(|pair| pair.split_once('='));
+        let variables: Variables =
+            pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
+        for (text, expected) in [
+            ("postgres://", "host=far port=6000 user=ada dbname=copy password=word"),
+            ("postgres://bo@db/d", "host=db port=6000 user=bo dbname=d password=word"),
+            ("postgres://bo:a?b@[::1]", "host=::1 port=6000 user=bo dbname=copy password=a?b"),
+            ("postgres://db:5432", "host=db port=5432 user=ada dbname=copy password=word"),
+            ("port=1 dbname=d", "host=far port=1 user=ada dbname=d password=word"),
+        ] {
+            let address = Address::read(text, &variables).unwrap();
+            assert_eq!(address.config, expected.parse::<Config>().unwrap(), "{text}");
+            assert_eq!(address.password_file, Some(PathBuf::from("/file")));
+        }
+        let address = Address::read("passfile=/other", &variables).unwrap();
+        assert_eq!(address.password_file, Some(PathBuf::from("/other")));
+        // A host from the environment is verified like any other.
+        assert_eq!(address.mode(), Mode::VerifyFull);
     }
 
     #[test]
