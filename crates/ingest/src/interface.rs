@@ -32,6 +32,8 @@ pub use crate::load::site_updates as sites;
 #[doc(hidden)]
 pub use crate::mapping::folder::home_networks;
 #[doc(hidden)]
+pub use crate::readers::infer::adoption::{Adoption, adopt_mappings};
+#[doc(hidden)]
 pub use crate::removal::{exclusions, sensitive_places as sensitive};
 #[doc(hidden)]
 pub use crate::sources::deliveries::Brings;

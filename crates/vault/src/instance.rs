@@ -151,16 +151,37 @@ impl Instance {
     /// # Errors
     /// A fault when it cannot be written.
     pub fn put_mapping(&self, class: &str, text: &str) -> Result<PathBuf> {
-        let own = format!("{class}.toml");
-        let path = self.mapping_dir().join(&own);
-        let template = MAPPINGS.iter().find(|it| it.0 == own).map(|it| it.1);
-        let known = fs::read_to_string(&path).ok();
+        if !self.has_room_for_mapping(class)? {
+            return self.add_mapping(class, text);
+        }
+        let path = self.mapping_dir().join(format!("{class}.toml"));
+        fs::write(&path, text).map_err(|cause| io_error("write", &path, &cause))?;
+        Ok(path)
+    }
+
+    /// Whether the mapping with the name of `class` is absent, or still as [`Self::init`] wrote it.
+    #[doc(hidden)]
+    pub fn has_room_for_mapping(&self, class: &str) -> Result<bool> {
+        let name = format!("{class}.toml");
+        let path = self.mapping_dir().join(&name);
+        // A file that cannot be read, such as one in another encoding, is somebody's work too.
+        let Ok(text) = fs::read_to_string(&path) else { return Ok(!path.exists()) };
         let country = self.country_settings()?.country;
-        let localised = template.map(|text| edit::with_home_mcc(text, country));
-        let is_free = known.is_none() || known.as_deref() == template || known == localised;
-        let names = (2..).map(|it| self.mapping_dir().join(format!("{class}-{it}.toml")));
-        let path =
-            if is_free { path } else { names.into_iter().find(|it| !it.exists()).unwrap_or(path) };
+        let mut templates = MAPPINGS.iter().filter(|(file, _)| *file == name);
+        Ok(templates.any(|(_, template)| {
+            text == *template || text == edit::with_home_mcc(template, country)
+        }))
+    }
+
+    /// Writes a further mapping of `class` under an unused name.
+    #[doc(hidden)]
+    pub fn add_mapping(&self, class: &str, text: &str) -> Result<PathBuf> {
+        let numbered = |number: u32| self.mapping_dir().join(format!("{class}-{number}.toml"));
+        let mut number = 2;
+        while numbered(number).exists() {
+            number += 1;
+        }
+        let path = numbered(number);
         fs::write(&path, text).map_err(|cause| io_error("write", &path, &cause))?;
         Ok(path)
     }

@@ -1,6 +1,7 @@
 //! Which files a mapping claims: names with `*` and `?`, folder by folder.
 
-/// A pattern such as `events/*.csv`, in either case; `*` and `?` do not cross a `/`.
+/// A pattern such as `events/*.csv`, in either case; `*` and `?` do not cross a `/`, and `**/` stands for any
+/// number of folders, also none.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Pattern(String);
 
@@ -20,24 +21,28 @@ impl Pattern {
     /// Whether a file is claimed by its path relative to the source folder, with `/`.
     #[must_use]
     pub fn claims(&self, file: &str) -> bool {
-        let (mut wanted, mut given) = (self.0.split('/'), file.split('/'));
-        loop {
-            match (wanted.next(), given.next()) {
-                (None, None) => return true,
-                (Some(pattern), Some(name)) if fits(pattern.as_bytes(), name.as_bytes()) => {}
-                _ => return false,
-            }
-        }
+        let wanted: Vec<&str> = self.0.split('/').collect();
+        fits_path(&wanted, &file.split('/').collect::<Vec<_>>())
     }
 
     /// Whether a file is claimed by the end of its path: a file given by itself has no source folder.
     #[must_use]
     pub fn claims_end_of(&self, path: &str) -> bool {
-        let depth = self.0.split('/').count();
-        let parts: Vec<&str> = path.split('/').collect();
-        let whole = parts.len().checked_sub(depth).and_then(|from| parts.get(from..));
-        whole.is_some_and(|end| self.claims(&end.join("/")))
-            || self.claims(parts.last().unwrap_or(&""))
+        let wanted: Vec<&str> = ["**"].into_iter().chain(self.0.split('/')).collect();
+        fits_path(&wanted, &path.split('/').collect::<Vec<_>>())
+    }
+}
+
+fn fits_path(patterns: &[&str], names: &[&str]) -> bool {
+    match (patterns, names) {
+        ([], []) => true,
+        (["**", rest @ ..], [_, below @ ..]) if !rest.is_empty() => {
+            fits_path(rest, names) || fits_path(patterns, below)
+        }
+        ([pattern, rest @ ..], [name, below @ ..]) => {
+            fits(pattern.as_bytes(), name.as_bytes()) && fits_path(rest, below)
+        }
+        _ => false,
     }
 }
 
@@ -72,6 +77,13 @@ mod tests {
         check("web/2026-1?-*.*", "web/2026-10-01.parquet", true);
         check("customers.csv", "customers.csv", true);
         check("customers.csv", "customers_csv", false);
+    }
+
+    #[test]
+    fn two_stars_stand_for_any_number_of_folders() {
+        let pattern = Pattern::new("**/probes/**/*.csv");
+        let files = ["probes/a.csv", "x/y/probes/MME1/00/a.csv", "web/a.csv", "probes/a.csv/b"];
+        assert_eq!(files.map(|file| pattern.claims(file)), [true, true, false, false]);
     }
 
     #[test]

@@ -3,7 +3,10 @@
 //! Names of columns are known in thirty languages, values are tried as every kind that the class allows, and what no
 //! guess covers is named. Guarantee: no proposal holds an id, and none is used until somebody puts it among the mappings.
 
+pub mod adoption;
+mod cut;
 mod draft;
+mod file_patterns;
 pub mod headings;
 mod profile;
 mod words;
@@ -17,8 +20,8 @@ use error::Code;
 use jiff::tz::TimeZone;
 
 use crate::mapping::Mapping;
-use crate::readers::rows::sample;
-use crate::sources::discovery::SourceFile;
+use crate::readers::rows::{SourceRows, sample};
+use crate::sources::discovery::{SourceFile, discover_leniently};
 use crate::sources::file_format::Packing;
 use crate::store::{Object, Stores};
 use draft::{Common, Draft};
@@ -45,7 +48,17 @@ pub struct Proposal {
     pub open: Vec<String>,
 }
 
-/// Proposes mappings for `paths`, one for files that are alike, for an operator whose days begin in `home`.
+impl Proposal {
+    /// Adds an open point, also below the first line of the text.
+    fn ask(&mut self, question: String) {
+        let line = format!("\n# TO DECIDE: {}\n", question.replace(char::is_control, " "));
+        self.text = self.text.replacen('\n', &line, 1);
+        self.open.push(question);
+    }
+}
+
+/// Proposes mappings for the files and folders of `paths`, one for files that are alike, for an operator whose days
+/// begin in `home`. A proposal that leaves nothing open has read the first rows of each of its files.
 ///
 /// # Errors
 /// `I20` when a file is not there, `I24` when it cannot be read.
@@ -63,21 +76,87 @@ pub fn infer_in_country(
     home: &TimeZone,
     country: Option<&reference::Country>,
 ) -> Result<Vec<Proposal>> {
+    Ok(with_files(paths, home, country)?.into_iter().map(|(proposal, _)| proposal).collect())
+}
+
+/// The proposals, each with the paths of its files.
+fn with_files(
+    paths: &[PathBuf],
+    home: &TimeZone,
+    country: Option<&reference::Country>,
+) -> Result<Vec<(Proposal, Vec<PathBuf>)>> {
     let stores = Stores::new()?;
-    let mut drafts = Vec::<Draft>::new();
-    for path in paths {
-        let object = object(&stores, path)?;
-        let mut written = Written::of(&object, path)?;
-        let columns = read(path, &object, &mut written, home)?;
-        if let Some(known) = drafts.iter_mut().find(|it| it.is_like(path, &written, &columns)) {
-            known.paths.push(path.clone());
+    let (mut drafts, mut empty) = (Vec::<Draft>::new(), Vec::new());
+    let mut add = |draft: Draft| match drafts.iter_mut().find(|known| known.is_like(&draft)) {
+        Some(known) => known.merge(draft),
+        None => drafts.push(draft),
+    };
+    for path in files(&stores, paths, home)? {
+        let object = object(&stores, &path)?;
+        let mut written = Written::of(&object, &path)?;
+        let columns = read(&path, &object, &mut written, home)?;
+        let draft = Draft::new(&path, written, columns, home);
+        if draft.rows() == 0 {
+            empty.push(draft);
         } else {
-            drafts.push(Draft::new(path, written, columns));
+            add(draft);
         }
     }
+    // Files without rows come last, to join the files with whose names they go.
+    empty.into_iter().for_each(add);
     draft::doubts::agree_on_ids(&mut drafts);
     let common = Common::of(&drafts, country);
-    Ok(drafts.iter().map(|it| it.propose(&common, home)).collect())
+    let tested = |draft: Draft| {
+        let mut proposal = draft.propose(&common, home);
+        if proposal.open.is_empty()
+            && let Some(failure) = failure(&stores, &proposal.text, &draft.paths, home)
+        {
+            proposal.ask(failure);
+        }
+        (proposal, draft.paths)
+    };
+    Ok(drafts.into_iter().map(tested).collect())
+}
+
+/// The paths, with each folder replaced by the files that a load would take from it.
+fn files(stores: &Stores, paths: &[PathBuf], home: &TimeZone) -> Result<Vec<PathBuf>> {
+    let mut files = Vec::new();
+    for path in paths {
+        if stores.open(path)?.file()?.is_some() {
+            files.push(path.clone());
+            continue;
+        }
+        let mapping = of_any_file("", path, home)?;
+        let found = discover_leniently(stores, std::slice::from_ref(path), &[mapping]);
+        if found.is_empty() {
+            return Err(Error::input(Code::I20, "the folder contains no data").at(path.display()));
+        }
+        files.extend(found.into_iter().map(|(listed, _)| listed.path));
+    }
+    Ok(files)
+}
+
+/// Why a proposed mapping is invalid, or fails on one of its files.
+fn failure(stores: &Stores, text: &str, paths: &[PathBuf], home: &TimeZone) -> Option<String> {
+    let mapping = match Mapping::parse(text, Path::new("proposal"), home) {
+        Ok(mapping) => Arc::new(mapping),
+        Err(cause) => return Some(cause.to_string()),
+    };
+    // A few invalid rows are the fault of the file, and a load reports them.
+    let reads_most = |path: &Path| -> Result<bool> {
+        let texts = as_texts(path, &object(stores, path)?, &Written::default(), home)?;
+        let file = SourceFile { mapping: Arc::clone(&mapping), ..texts };
+        let chunk = SourceRows::open_with(&file, ROWS)?.next_chunk()?;
+        Ok(chunk.is_none_or(|chunk| 2 * chunk.refused().count() <= chunk.rows))
+    };
+    paths.iter().find_map(|path| {
+        let cause = match reads_most(path) {
+            Ok(true) => return None,
+            Ok(false) => "this mapping cannot read most of its first rows".to_owned(),
+            Err(cause) => cause.to_string(),
+        };
+        Some(format!("how {} is written: {cause}", file_patterns::name(path)))
+    })
 }
 
 /// A table with a header and no mapping, in whichever way it is written; it can be read as long as `stores` lives.
@@ -106,21 +185,24 @@ fn object(stores: &Stores, path: &Path) -> Result<Object> {
     })
 }
 
+/// A mapping with these keys that matches every file. Its class does not matter: all columns are read as texts.
+fn of_any_file(keys: &str, path: &Path, home: &TimeZone) -> Result<Arc<Mapping>> {
+    let text = format!(
+        "class = \"opt_out\"\nfiles = [\"**/*\"]\nlawful_basis = \"public_data\"\ndocument = \"-\"\n{keys}columns = {{ subscriber_id = \"-\" }}"
+    );
+    Mapping::parse(&text, path, home).map(Arc::new)
+}
+
 fn as_texts(
     path: &Path,
     object: &Object,
     written: &Written,
     home: &TimeZone,
 ) -> Result<SourceFile> {
-    // Which class it is does not matter yet: all columns are read as texts.
-    let text = format!(
-        "class = \"opt_out\"\nfiles = [\"*\"]\nlawful_basis = \"public_data\"\ndocument = \"-\"\n{}columns = {{ subscriber_id = \"-\" }}",
-        written.keys()
-    );
     Ok(SourceFile {
         path: path.to_owned(),
         label: path.file_name().unwrap_or_default().to_string_lossy().into_owned(),
-        mapping: Arc::new(Mapping::parse(&text, path, home)?),
+        mapping: of_any_file(&written.keys(), path, home)?,
         bytes: object.bytes,
         packing: Packing::of(
             &object

@@ -2,9 +2,11 @@
 
 use std::fs;
 
-use ingest::{Proposal, infer};
+use ingest::{Adoption, Proposal, adopt_mappings, infer};
 use jiff::tz::TimeZone;
 use tempfile::TempDir;
+
+use super::fixture::{CUSTOMERS, World, adult};
 
 /// The proposals for some files.
 fn propose(files: &[(&str, &[u8])]) -> Vec<Proposal> {
@@ -154,7 +156,7 @@ fn a_table_in_parts_is_one_mapping_and_an_old_encoding_is_found_by_its_names() {
         ("cdr/day=2026-10-06/part-00001-bb-c000.csv", second.as_bytes()),
     ]);
     assert_eq!(proposals.len(), 1);
-    assert!(proposals[0].text.contains("files = [\"cdr/part-*.csv\""), "{}", proposals[0].text);
+    assert_eq!(patterns(&proposals[0]), ["**/cdr/**/part-*.csv"]);
     let russian = rows("телефон;дата рождения;пол;договор", |it| {
         format!("7912345678{it};0{}.03.1985;{};D{it}", it % 9 + 1, ["Ж", "М"][it % 2])
     });
@@ -600,4 +602,101 @@ fn the_direction_and_size_of_cells_are_proposed_but_a_technology_is_no_size() {
     check("cells.csv", &cells("Micro"), "cells", &lines, 0);
     let text = propose(&[("cells.csv", cells("LTE").as_bytes())]).remove(0).text;
     assert!(!text.contains("cell_type =") && !text.contains("horizontal_beam_width ="), "{text}");
+}
+
+/// The key `files` of a proposal.
+fn patterns(proposal: &Proposal) -> Vec<String> {
+    let keys: toml::Table = proposal.text.parse().unwrap();
+    keys["files"].clone().try_into().unwrap()
+}
+
+/// Events at 08:00 UTC on a day.
+fn morning(day: &str) -> String {
+    rows("imsi,event_time,cell_id", |row| format!("23415000000000{row},{day}T08:0{row}:00Z,c{row}"))
+}
+
+#[test]
+fn a_folder_of_probes_gets_one_mapping_for_each_kind_of_file() {
+    let folder = TempDir::new().unwrap();
+    let people = rows("imsi,account_id,gender,dob", |row| {
+        format!("23415000000000{row},A{row},F,198{row}-03-01")
+    });
+    for (name, text) in [
+        ("_SUCCESS", String::new()),
+        ("crm/people_delta_20260310.csv", people.clone()),
+        ("crm/people_full_20260309.csv", people),
+        ("signalling/AMF1/AMF1_20260309_0800.csv", morning("2026-03-09")),
+        ("signalling/MME1/MME1_20260309_0800.csv", morning("2026-03-09")),
+    ] {
+        let path = folder.path().join(name);
+        fs::create_dir_all(path.parent().unwrap()).unwrap();
+        fs::write(path, text).unwrap();
+    }
+    let proposals = infer(&[folder.path().to_owned()], &TimeZone::UTC).unwrap();
+    assert_eq!(
+        proposals.iter().map(patterns).collect::<Vec<_>>(),
+        [
+            vec!["**/people_*_*.csv"],
+            vec!["**/AMF*_*_*.csv", "**/MME*_*_*.csv", "**/signalling/**/*_*_*.csv"]
+        ]
+    );
+}
+
+#[test]
+fn files_of_one_name_are_told_apart_by_their_folders_or_asked_about() {
+    let events = morning("2026-03-09");
+    let web = rows("imsi,time,host", |row| {
+        format!("23415000000000{row},2026-03-09T08:0{row}:00Z,www.example.org")
+    });
+    let propose = |first, second| propose(&[(first, events.as_bytes()), (second, web.as_bytes())]);
+    let apart = propose("radio/20260309.csv", "dpi/20260309.csv");
+    assert_eq!(patterns(&apart[0]), ["**/radio/**/20??????.csv"]);
+    let mixed = propose("log_20260309.csv", "log_20260310.csv");
+    assert!(mixed[0].open[0].contains("also matches log_20260310.csv"), "{}", mixed[0].text);
+}
+
+#[test]
+fn a_proposal_names_the_file_that_it_cannot_read() {
+    let (first, second) = (morning("2026-03-09"), morning("10.3.26"));
+    let files = [("cdr_20260309.csv", first.as_bytes()), ("cdr_20260310.csv", second.as_bytes())];
+    let text = propose(&files).remove(0).text;
+    assert!(text.contains("# TO DECIDE: how cdr_20260310.csv is written"), "{text}");
+}
+
+#[test]
+fn names_in_utc_are_noticed() {
+    let folder = TempDir::new().unwrap();
+    let london = TimeZone::posix("GMT0BST,M3.5.0/1,M10.5.0").unwrap();
+    for (name, day, is_cut) in [
+        ("cdr_20260701_0800.csv", "2026-07-01", true),
+        ("cdr_20260701_0900.csv", "2026-07-01", false),
+        ("cdr_20260309_0800.csv", "2026-03-09", true),
+        ("cdr_20260309.csv", "2026-03-09", false),
+    ] {
+        let path = folder.path().join(name);
+        fs::write(&path, morning(day)).unwrap();
+        let text = infer(&[path], &london).unwrap().remove(0).text;
+        assert_eq!(text.contains("\ncut = \"UTC\""), is_cut, "{text}");
+    }
+}
+
+#[test]
+fn events_with_empty_columns_of_position_are_no_list_of_cells() {
+    let events = rows("user_id,timestamp,cell_id,latitude,longitude", |row| {
+        format!("9e3779b97f4a7c1{row},2026-03-09 08:0{row}:07,21407001000000{row},,")
+    });
+    assert_eq!(propose(&[("mno.csv", events.as_bytes())])[0].class, Some("events"));
+}
+
+#[test]
+fn a_mapping_that_was_edited_or_already_matches_is_kept() {
+    let world = World::new();
+    let mapping = |name: &str| world.instance.mapping_dir().join(name);
+    let files = [world.write("people.csv", CUSTOMERS, &[adult("447700900010")])];
+    // A comment in Latin-1.
+    fs::write(mapping("customers.toml"), b"# caf\xe9").unwrap();
+    let adopt = || adopt_mappings(&world.instance, &files).unwrap().remove(0).1;
+    assert_eq!(adopt(), Adoption::Written(mapping("customers-2.toml")));
+    assert_eq!(adopt(), Adoption::Kept(mapping("customers-2.toml")));
+    assert_eq!(fs::read(mapping("customers.toml")).unwrap(), b"# caf\xe9");
 }

@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use clap::Subcommand;
 use error::Result;
-use ingest::Proposal;
+use ingest::{Adoption, Proposal};
 use vault::instance::Instance;
 
 use crate::output::Output;
@@ -30,40 +30,47 @@ impl Mapping {
         match self {
             Self::Infer { files, write } => {
                 let instance = Instance::open(folder)?;
+                if write {
+                    let adopted = ingest::adopt_mappings(&instance, &files)?;
+                    let proposals: Vec<&Proposal> =
+                        adopted.iter().map(|(proposal, _)| proposal).collect();
+                    return output.result(&proposals, || describe(&adopted));
+                }
                 let country = instance.country_settings()?.country;
                 let proposals = ingest::infer_in_country(&files, &instance.zone(), country)?;
-                let mut written = Vec::new();
-                for proposal in proposals.iter().filter(|it| write && it.class.is_some()) {
-                    let class = proposal.class.unwrap_or_default();
-                    written.push(instance.put_mapping(class, &proposal.text)?);
-                }
-                output.result(&proposals, || describe(&proposals, &written))
+                output.result(&proposals, || {
+                    let texts: Vec<&str> =
+                        proposals.iter().map(|proposal| proposal.text.as_str()).collect();
+                    texts.join("\n# ----\n\n")
+                })
             }
             Self::Columns => Output::raw(&ingest::accepted_values()),
         }
     }
 }
 
-fn describe(proposals: &[Proposal], written: &[PathBuf]) -> String {
-    if written.is_empty() {
-        let texts: Vec<&str> = proposals.iter().map(|it| it.text.as_str()).collect();
-        return texts.join("\n# ----\n\n");
-    }
-    let mut text = String::new();
-    let known = proposals.iter().filter(|it| it.class.is_some());
-    for (proposal, path) in known.zip(written) {
+fn describe(adopted: &[(Proposal, Adoption)]) -> String {
+    let (mut text, mut unknown) = (String::new(), String::new());
+    for (proposal, adoption) in adopted {
         let first = proposal.files.first().map_or("", String::as_str);
         let files = match proposal.files.len() {
             1 => first.to_owned(),
             count => format!("{count} files like {first}"),
         };
-        text += &format!("{}: {files}\n", path.display());
-        for open in &proposal.open {
-            text += &format!("  to decide: {open}\n");
+        match adoption {
+            Adoption::Written(path) => {
+                text += &format!("{}: {files}\n", path.display());
+                for open in &proposal.open {
+                    text += &format!("  to decide: {open}\n");
+                }
+            }
+            Adoption::Kept(path) => {
+                text += &format!("{}: kept, since it already matches {files}\n", path.display());
+            }
+            Adoption::Unknown => unknown += &proposal.text,
         }
     }
-    for proposal in proposals.iter().filter(|it| it.class.is_none()) {
-        text += &proposal.text;
-    }
-    text + "Review the mappings, decide the open points, then try: quorate ingest --plan FOLDER"
+    format!(
+        "{text}{unknown}Review the mappings, decide the open points, then try: quorate ingest --plan FOLDER"
+    )
 }

@@ -6,10 +6,11 @@ use std::path::{Path, PathBuf};
 use jiff::tz::TimeZone;
 
 use super::Proposal;
+use super::cut::Agreement;
+use super::file_patterns::{self, name};
 use super::profile::Profile;
 use super::words::{self, Language, plain};
 use super::written::Written;
-use crate::mapping::Mapping;
 use crate::record::schema::{Class, Column, Kind};
 
 mod documented;
@@ -33,6 +34,8 @@ pub struct Draft {
     class: Option<Class>,
     /// The names of subscribers' columns that all files of people have; empty when there is none.
     common_ids: BTreeSet<String>,
+    /// How the times of the rows agree with the names of the files.
+    agreement: Agreement,
 }
 
 /// The parts of a cell's id that all files with cells have, by position in [`words::CELL_PARTS`].
@@ -68,6 +71,8 @@ pub struct Common {
     has_joined_cells: bool,
     /// The mobile country codes of its country; empty if that is unknown.
     home_mcc: Vec<u16>,
+    /// All files.
+    paths: Vec<PathBuf>,
 }
 
 impl Common {
@@ -75,6 +80,7 @@ impl Common {
     pub fn of(drafts: &[Draft], country: Option<&reference::Country>) -> Self {
         Self {
             home_mcc: country.iter().flat_map(|country| &country.home_mcc).copied().collect(),
+            paths: drafts.iter().flat_map(|draft| &draft.paths).cloned().collect(),
             parts: common_cell_parts(drafts),
             has_day_first: has_day_first(drafts),
             classes: drafts.iter().filter_map(|it| it.class).collect(),
@@ -142,31 +148,92 @@ impl Lines {
 impl Draft {
     /// What a file seems to be.
     #[must_use]
-    pub fn new(path: &Path, written: Written, columns: Vec<Profile>) -> Self {
+    pub fn new(path: &Path, written: Written, columns: Vec<Profile>, home: &TimeZone) -> Self {
         let names: Vec<String> = columns.iter().map(|it| plain(&it.name)).collect();
-        let languages = words::spoken(&names).concat();
-        let paths = vec![path.to_owned()];
-        let mut draft =
-            Self { paths, written, columns, languages, class: None, common_ids: BTreeSet::new() };
+        let mut draft = Self {
+            paths: vec![path.to_owned()],
+            written,
+            columns,
+            languages: words::spoken(&names).concat(),
+            class: None,
+            common_ids: BTreeSet::new(),
+            agreement: Agreement::default(),
+        };
         draft.class = draft.classify();
+        let time = draft
+            .class
+            .filter(|class| class.is_of_days())
+            .and_then(|class| Agreement::of(path, draft.find(class.column("time")?)?, home));
+        draft.agreement = time.unwrap_or_default();
         draft
     }
 
-    /// Whether another file can be read by the same mapping.
+    /// The rows that were sampled.
     #[must_use]
-    pub fn is_like(&self, path: &Path, written: &Written, columns: &[Profile]) -> bool {
-        let names = |it: &[Profile]| it.iter().map(|it| it.name.clone()).collect::<Vec<_>>();
-        let own = self.paths.first().map(|it| pattern(it));
-        self.written == *written
-            && names(&self.columns) == names(columns)
-            && own == Some(pattern(path))
+    pub fn rows(&self) -> usize {
+        self.columns.first().map_or(0, |column| column.rows)
+    }
+
+    /// Whether the file of another draft can be read by the same mapping.
+    #[must_use]
+    pub fn is_like(&self, other: &Self) -> bool {
+        let share = |pattern: fn(&Path) -> String| {
+            let wanted = other.paths.first().map(|path| pattern(path));
+            self.paths.iter().any(|path| Some(pattern(path)) == wanted)
+        };
+        // A file of a quiet hour has only its name to go by.
+        if other.columns.is_empty() {
+            return share(file_patterns::broad);
+        }
+        let pairs = || self.columns.iter().zip(&other.columns);
+        let has_same_columns = self.written == other.written
+            && self.columns.len() == other.columns.len()
+            && pairs().all(|(ours, theirs)| ours.name == theirs.name);
+        let format = |column: &Profile| column.instants().map(|instants| instants.format);
+        let has_same_times = || {
+            pairs().all(|(ours, theirs)| {
+                format(ours).zip(format(theirs)).is_none_or(|(first, second)| first == second)
+            })
+        };
+        // Probes write one layout under different names.
+        let is_of_another_probe = self.written.has_names
+            && self.class == other.class
+            && self.class.is_some_and(Class::is_of_days);
+        has_same_columns
+            && (share(file_patterns::narrow)
+                || (is_of_another_probe || share(file_patterns::broad)) && has_same_times())
+    }
+
+    /// Takes in the files of a draft that is alike. A much longer sample takes over: a delta shows few of the values.
+    pub fn merge(&mut self, mut other: Self) {
+        if other.rows() > 2 * self.rows() {
+            std::mem::swap(self, &mut other);
+        }
+        self.paths.extend(other.paths);
+        self.agreement.add(&other.agreement);
+    }
+
+    /// The key `files`; asks if no pattern tells these files from the others.
+    fn files_key(&self, common: &Common, lines: &mut Lines) -> String {
+        let ours: BTreeSet<&PathBuf> = self.paths.iter().collect();
+        let others: Vec<PathBuf> =
+            common.paths.iter().filter(|path| !ours.contains(path)).cloned().collect();
+        let patterns = file_patterns::choose(&self.paths, &others);
+        lines.open.extend(file_patterns::first_claimed(&patterns, &others).map(|path| {
+            format!(
+                "which files are meant: `files` also matches {}, which is different",
+                name(path)
+            )
+        }));
+        let patterns: Vec<String> = patterns.iter().map(|pattern| quoted(pattern)).collect();
+        format!("files = [{}]", patterns.join(", "))
     }
 
     /// The proposal; `common` is what all files show together.
     #[must_use]
     pub fn propose(&self, common: &Common, home: &TimeZone) -> Proposal {
         let files: Vec<String> = self.paths.iter().map(|it| name(it)).collect();
-        let rows = self.columns.first().map_or(0, |it| it.rows);
+        let rows = self.rows();
         let more = if files.len() > 1 {
             format!(" and {} more like it", files.len() - 1)
         } else {
@@ -201,7 +268,7 @@ impl Draft {
         if class == Class::Events {
             lines.keys_of_events(common);
         }
-
+        lines.keys.extend(self.agreement.key(home).filter(|_| class.is_of_days()));
         if class == Class::Web {
             lines.keys.extend(self.log_kind());
         }
@@ -224,18 +291,14 @@ impl Draft {
         let unread: Vec<String> =
             unread.map(|it| format!("{} ({})", it.name, it.describe())).collect();
         lines.open.extend(asked);
+        let files_key = self.files_key(common, &mut lines);
         let mut text = format!(
             "# Proposed from the first {rows} rows of {first}{more}. Review it before you use it.\n"
         );
         for open in &lines.open {
             text += &format!("# TO DECIDE: {open}\n");
         }
-        let pattern = self.paths.first().map(|it| pattern(it)).unwrap_or_default();
-        text += &format!(
-            "\nclass = \"{}\"\nfiles = [\"{pattern}\", \"*/{pattern}\"]\n{}",
-            class.name(),
-            basis(class)
-        );
+        text += &format!("\nclass = \"{}\"\n{files_key}\n{}", class.name(), basis(class));
         text += &self.written.keys();
         lines.keys.iter().for_each(|it| text += &format!("{it}\n"));
         text += "\n[columns]\n";
@@ -246,12 +309,6 @@ impl Draft {
         }
         if !unread.is_empty() {
             text += &format!("\n# Not read: {}.\n", unread.join(", "));
-        }
-        // A proposal must be a valid mapping, or say what it lacks.
-        if let Err(cause) = Mapping::parse(&text, Path::new("proposal"), home)
-            && lines.open.is_empty()
-        {
-            lines.open.push(cause.to_string());
         }
         let names = self.columns.iter().map(|it| it.name.as_str()).chain([first.as_str()]);
         if class == Class::OptOut && !names.into_iter().any(words::says_objection) {
@@ -549,33 +606,4 @@ fn basis(class: Class) -> String {
         "lawful_basis = \"{lawful}\"   # confirm\ndocument = \"{document}\"   # the id of the document that records \
          it: confirm\n{notice}"
     )
-}
-
-fn name(path: &Path) -> String {
-    path.file_name().unwrap_or_default().to_string_lossy().into_owned()
-}
-
-/// The name of a file with a star for each number of three digits or more; parts of a table are known by its folder.
-fn pattern(path: &Path) -> String {
-    let name = name(path);
-    if let Some((_, extensions)) = name.split_once('.').filter(|it| it.0.starts_with("part-")) {
-        let folders = path.parent().into_iter().flat_map(Path::ancestors);
-        let mut folders = folders.map(self::name).filter(|it| !it.contains('='));
-        return format!("{}/part-*.{extensions}", folders.next().unwrap_or_default());
-    }
-    let (mut out, mut digits) = (String::new(), String::new());
-    for character in name.chars().chain(['\0']) {
-        if character.is_ascii_digit() || (!digits.is_empty() && character == '-') {
-            digits.push(character);
-            continue;
-        }
-        if digits.len() >= 3 {
-            out.push('*');
-        } else {
-            out += &digits;
-        }
-        digits.clear();
-        out.extend((character != '\0').then_some(character));
-    }
-    out
 }

@@ -202,7 +202,12 @@ impl Draft {
     pub(super) fn classify(&self) -> Option<Class> {
         let has =
             |class: Class, name: &str| class.column(name).is_some_and(|it| self.find(it).is_some());
-        let is_placed = has(Class::Cells, "latitude") && has(Class::Cells, "longitude");
+        // An empty column is found by its name alone, and layouts of events have optional ones for a position.
+        let is_filled = |name: &str| {
+            let found = Class::Cells.column(name).and_then(|column| self.find(column));
+            found.is_some_and(|column| !column.values.is_empty())
+        };
+        let is_placed = is_filled("latitude") && is_filled("longitude");
         let has_cell = has(Class::Cells, "cell_id") || !self.cell_parts().is_empty();
         let has_id = has(Class::OptOut, "subscriber_id");
         let has_time = has(Class::Events, "time") || self.two_part_time().is_some();
