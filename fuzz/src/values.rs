@@ -32,11 +32,13 @@ mod store {
 
 #[path = "../../crates/ingest/src/mapping"]
 mod mapping {
+    mod cell_numbers;
     mod month_names;
     pub mod pattern;
     pub mod spelling;
     mod time_format;
 
+    pub use cell_numbers::CellNumbers;
     pub use spelling::Spelling;
     pub use time_format::{TimeFormat, Written};
 }
@@ -63,8 +65,10 @@ mod census {
     struct Figure {
         key: Key,
         people: f64,
+        file: usize,
     }
 
+    #[derive(Clone, Copy)]
     struct Key {
         gender: Option<reference::Gender>,
         ages: Ages,
@@ -156,6 +160,8 @@ fn default_keys() -> SpellingKeys {
         time: None,
         zone: None,
         date: None,
+        birth_date: None,
+        cell_numbers: None,
         months: Vec::new(),
         decimal: None,
         thousands: None,

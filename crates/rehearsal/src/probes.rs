@@ -8,7 +8,7 @@ use arrow::array::{AsArray, UInt64Array};
 use arrow::compute::take_record_batch;
 use arrow::datatypes::Int64Type;
 use jiff::Timestamp;
-use jiff::civil::{Date, Time};
+use jiff::civil::{Date, DateTime, Time};
 use jiff::tz::TimeZone;
 use parquet::arrow::ArrowWriter;
 use parquet::arrow::arrow_reader::ParquetRecordBatchReaderBuilder;
@@ -74,8 +74,7 @@ impl Probes {
     fn interval_of(&self, milliseconds: Option<i64>, day: Date) -> Time {
         let instant = milliseconds.and_then(|time| Timestamp::from_millisecond(time).ok());
         let local = instant.map(|instant| self.zone.to_datetime(instant));
-        let time =
-            local.filter(|local| local.date() == day).map_or(Time::MIN, |local| local.time());
+        let time = local.filter(|local| local.date() == day).map_or(Time::MIN, DateTime::time);
         jiff::civil::time(time.hour(), time.minute() / self.minutes * self.minutes, 0, 0)
     }
 }

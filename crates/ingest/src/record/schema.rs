@@ -111,7 +111,7 @@ const SIM_ROLES: Kind = Kind::Code(&[
     Code { name: "tablet", words: &[] },
     Code { name: "m2m", words: &["iot", "machine"] },
     Code { name: "business", words: &["fleet"] },
-    Code { name: "other", words: &[] },
+    Code { name: "other", words: &["watch", "smartwatch", "wearable", "router", "dongle"] },
 ]);
 
 const EVENT_TYPES: Kind = Kind::Code(&[

@@ -23,6 +23,7 @@ use crate::reports::quarantine::Quarantine;
 use crate::sources::discovery::SourceFile;
 use crate::sources::file_format::is_json;
 use crate::store::name_dates::dates;
+use crate::store::name_parts::PartName;
 use vault::manifest::Share;
 
 /// The outcome of the rows of every file.
@@ -552,7 +553,8 @@ fn late_rows(file: &SourceFile, tally: &Tally) -> Option<String> {
              additional rows for these days, `quorate quarantine replay` adds them"
         ));
     }
-    (late > 0 && 100 * late >= tally.read).then(|| {
+    // A day's first hour always has some rows that were written after midnight.
+    (late > 0 && 100 * late >= tally.read && !PartName::has_interval(label)).then(|| {
         format!(
             "{label}: {late} rows are late, because their day was already sealed. If files end at midnight of \
              another time zone, set it in mapping/{mapping}.toml, e.g. cut = \"UTC\"; a day then waits for all its \

@@ -7,6 +7,7 @@ use std::path::Path;
 use error::{Code, Error, Result, io_error};
 use sha2::digest::DynDigest;
 
+use crate::store::name_parts::PartName;
 use crate::store::{Listed, Object};
 
 /// The endings of a file that describes the one with the rest of its name. The first three are verified.
@@ -50,8 +51,9 @@ pub fn without_companions(files: Vec<Listed>) -> Vec<Listed> {
 #[must_use]
 pub fn is_about_delivery(label: &str) -> bool {
     let name = name_of(label);
-    has_ending(label, &DESCRIBING)
-        || has_ending(label, &["part", "tmp", "temp", "ctl", "fin", "trg"])
+    // The checksum of an hour may come before its file, whose day then waits. Any other lone one shows that a file was lost.
+    has_ending(label, &DESCRIBING) && PartName::has_interval(label)
+        || has_ending(label, &["part", "tmp", "temp", "ctl", "fin", "trg", "ok", "done"])
         || ["manifest", "checksum", "md5sum", "sha1sum", "sha256sum", "sha512sum"]
             .iter()
             .any(|word| name.contains(word))

@@ -14,7 +14,7 @@ use crate::output::Output;
 pub enum Mapping {
     /// Propose mapping files for raw files, with the evidence for each guess. Nothing is changed without --write.
     Infer {
-        /// The operator's raw files; similar files share a mapping.
+        /// The operator's raw files, or their folders; similar files share a mapping.
         #[arg(required = true)]
         files: Vec<PathBuf>,
         /// Write the proposals to mapping/, replacing the files that `init` wrote if they are unchanged.

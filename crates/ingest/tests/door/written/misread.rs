@@ -629,6 +629,8 @@ fn a_digest_beside_its_file_is_no_data_and_one_alone_is_asked_about() {
     let digest = "d41d8cd98f00b204e9800998ecf8427e  customers.csv\n";
     fs::write(world.raw.join("customers.csv.md5"), digest).unwrap();
     fs::write(world.raw.join("Thumbs.db"), "x").unwrap();
+    assert_eq!(load(&world).unwrap_err().code(), "I24", "it is that of an empty file");
+    fs::rename(world.raw.join("customers.csv.md5"), world.raw.join("customers.csv.ok")).unwrap();
     assert_eq!(load(&world).unwrap().people.new, 40);
     fs::write(world.raw.join("others.csv.md5"), digest).unwrap();
     assert_eq!(load(&world).unwrap_err().code(), "I21");

@@ -176,7 +176,9 @@ fn a_further_file_from_elsewhere_holds_its_month_until_a_printed_command_settles
             ReleaseState::Undecided { days: vec![day.to_string()] }
         );
         site.follows(&status, command, &at("11-06"));
-        site.night("11-06", 0, &["release done"]);
+        // Replayed rows have their day read again, for its stays.
+        let steps = ["correction done", "release done"];
+        site.night("11-06", 0, &steps[usize::from(command == "ingest")..]);
         assert_eq!(site.rows(day), rows);
     }
 }
