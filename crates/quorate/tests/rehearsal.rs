@@ -25,7 +25,7 @@ fn an_operator_lives_through_two_month_ends_with_the_default_settings() {
         seed: 1,
         few_nights: true,
         abroad: false,
-        whole_days: false,
+        whole_days: true,
     };
     let board =
         rehearse(program, Geography::Census, &settings, &folder.path().join("life"), &|_| ())

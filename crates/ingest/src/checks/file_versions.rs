@@ -65,7 +65,7 @@ pub fn check(files: &[SourceFile]) -> Result<()> {
 }
 
 /// The words and numbers of a name without the marks of a version: `v2`, `(1)`, and [`MARKS`].
-fn unmarked(label: &str) -> Vec<String> {
+pub fn unmarked(label: &str) -> Vec<String> {
     let name = label.to_lowercase();
     let mut words = Vec::new();
     let mut is_bracketed = false;

@@ -1,6 +1,6 @@
 //! Detects sources that mix two conventions: each is read correctly alone, but one is misread when they are combined.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use error::Code;
 use jiff::Timestamp;
@@ -69,13 +69,17 @@ pub fn check_codes(mapping: &Mapping, tally: &Tally) -> Result<()> {
 /// # Errors
 /// `I33` naming both files.
 pub fn check_lengths(files: &[(SourceFile, Tally)]) -> Result<()> {
-    let usual = |it: &&(SourceFile, Tally)| it.1.usual_length(VISITS);
+    // Visits of the night are unlike those of the day, so the intervals of a date are taken together.
+    let together = whole_days(files.iter().map(|(file, tally)| (file, tally)));
+    let files: Vec<(&SourceFile, Tally)> =
+        together.into_iter().map(|together| (together.first, together.tally)).collect();
+    let usual = |it: &&(&SourceFile, Tally)| it.1.usual_length(VISITS);
     for (at, first) in files.iter().enumerate() {
         let Some(digits) = usual(&first) else { continue };
         let mut others =
             files.iter().skip(at + 1).filter(|it| it.0.mapping.name == first.0.mapping.name);
         let is_apart =
-            |it: &&(SourceFile, Tally)| usual(it).is_some_and(|it| it.abs_diff(digits) >= DIGITS);
+            |it: &&(&SourceFile, Tally)| usual(it).is_some_and(|it| it.abs_diff(digits) >= DIGITS);
         let Some(other) = others.find(is_apart) else { continue };
         let what = format!(
             "visits in `{}` usually last hundreds of times as long as in `{}`",
@@ -106,19 +110,17 @@ struct Together<'file> {
     hours: BTreeSet<u16>,
 }
 
-/// Each file of whole days alone, and the files of intervals of each mapping together if they cover a day.
+/// Each file of whole days alone, and the files of intervals of each mapping and date together if they cover a day.
 fn whole_days<'file>(
     files: impl Iterator<Item = (&'file SourceFile, &'file Tally)>,
 ) -> Vec<Together<'file>> {
-    let mut all: Vec<Together<'file>> = Vec::new();
+    let (mut all, mut positions) = (Vec::<Together<'file>>::new(), BTreeMap::new());
     for (file, tally) in files {
-        let hour = PartName::of(&file.label).and_then(|(_, part)| Some(part.minute? / 60));
-        let is_alike = |other: &Together<'_>| {
-            hour.is_some()
-                && !other.hours.is_empty()
-                && other.first.mapping.name == file.mapping.name
-        };
-        let position = all.iter().position(is_alike).unwrap_or(all.len());
+        let part = PartName::of(&file.label);
+        let (date, hour) = part.and_then(|(date, part)| Some((date, part.minute? / 60))).unzip();
+        let position = date.map_or(all.len(), |date| {
+            *positions.entry((&file.mapping.name, date)).or_insert(all.len())
+        });
         if position == all.len() {
             all.push(Together { first: file, tally: Tally::default(), hours: BTreeSet::new() });
         }
@@ -127,6 +129,9 @@ fn whole_days<'file>(
         together.tally.span = together.tally.span.or(tally.span);
         for (sum, rows) in together.tally.by_hour.iter_mut().zip(tally.by_hour) {
             *sum += rows;
+        }
+        for (digits, visits) in &tally.lasted {
+            *together.tally.lasted.entry(*digits).or_default() += visits;
         }
     }
     all.retain(|together| together.hours.is_empty() || together.hours.len() >= HOURS_OF_A_DAY);

@@ -56,8 +56,8 @@ impl Parts {
 
     /// The doubt of a day that lacks parts which most of the `latest` whole days have, and most of those `of_its_kind`.
     pub fn absent(&self, day: Date, latest: &[Date], of_its_kind: &[Date]) -> Option<Doubt> {
-        let (present, mut usual) = (self.0.get(&day)?, self.usual(latest)?);
-        if let Some(of_kind) = self.usual(of_its_kind) {
+        let (present, mut usual) = (self.0.get(&day)?, self.usual(day, latest)?);
+        if let Some(of_kind) = self.usual(day, of_its_kind) {
             usual.retain(|part, _| of_kind.contains_key(part));
         }
         let absent = || usual.iter().filter(|(part, _)| !present.contains_key(part));
@@ -71,9 +71,11 @@ impl Parts {
         (ABSENT_ONE_IN * lacking > bytes(usual.iter())).then_some(Doubt::AbsentParts(by_source))
     }
 
-    /// The parts that most of some days have, each with its least size; none of fewer than two days.
-    fn usual(&self, days: &[Date]) -> Option<Sizes> {
-        let days: Vec<&Sizes> = days.iter().filter_map(|day| self.0.get(day)).collect();
+    /// The parts that most of some days have, each with its least size; none of fewer than two days. Only those `before` a
+    /// day count, since a later one may have a new probe.
+    fn usual(&self, before: Date, days: &[Date]) -> Option<Sizes> {
+        let earlier = days.iter().filter(|day| **day < before);
+        let days: Vec<&Sizes> = earlier.filter_map(|day| self.0.get(day)).collect();
         let mut usual = Sizes::new();
         for part in days.iter().flat_map(|sizes| sizes.keys()).collect::<BTreeSet<_>>() {
             let sizes = || days.iter().filter_map(|sizes| sizes.get(part).copied());

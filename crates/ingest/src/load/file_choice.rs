@@ -180,10 +180,16 @@ pub fn with_rows(
     Ok((full, empty.into_iter().map(|it| it.label).collect()))
 }
 
-/// A list of outages may have none, and a probe may have seen nobody in an hour. A day that lacks much is doubted.
+/// A list of outages may have none, and a list of changes too. A probe may have seen nobody in an hour; a day that lacks
+/// much is doubted.
 fn may_be_empty(file: &SourceFile) -> bool {
     let class = file.mapping.class;
-    class == Class::Outages || class.is_of_days() && PartName::has_interval(&file.label)
+    let name = file.label.rsplit('/').next().unwrap_or_default().to_lowercase();
+    let mut words = name.split(|character: char| !character.is_alphabetic());
+    let is_of_changes = words.any(|word| ["delta", "changes", "incremental"].contains(&word));
+    class == Class::Outages
+        || class == Class::Customers && is_of_changes && file.bytes > 0
+        || class.is_of_days() && PartName::has_interval(&file.label)
 }
 
 /// A file with its mapping fitted to the way in which it is written.

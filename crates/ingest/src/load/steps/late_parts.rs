@@ -12,6 +12,7 @@ use vault::day_checks::Decision;
 use vault::list_history::{DayFile, DaySources, dates_in};
 
 use super::Load;
+use crate::checks::file_versions::unmarked;
 use crate::checks::usual_parts::Parts;
 use crate::readers::tally::Tally;
 use crate::record::calendar::DaySet;
@@ -92,22 +93,38 @@ impl Load<'_> {
     }
 }
 
-/// The positions of the recorded files that have a file's name. One that was given by itself has no folders in its label.
+/// The positions of the recorded files that have a file's name, but for a mark such as `_v2`. One that was given by itself
+/// has no folders in its label.
 fn versions_of(sources: &DaySources, file: &SourceFile) -> Vec<usize> {
-    let ends_with = |longer: &str, shorter: &str| {
-        longer
-            .strip_suffix(shorter)
-            .is_some_and(|folders| folders.is_empty() || folders.ends_with('/'))
-    };
+    let (words, name) = (unmarked(&file.label), name_of(&file.label));
     let is_version = |position: &usize| {
         let origin = &sources.files[*position].origin;
+        let earlier = unmarked(&origin.label);
         origin.mapping == file.mapping.name
-            && (ends_with(&origin.label, &file.label) || ends_with(&file.label, &origin.label))
+            && name_of(&origin.label) == name
+            && (earlier.ends_with(&words) || words.ends_with(&earlier))
     };
     (0..sources.files.len()).filter(is_version).collect()
+}
+
+/// The words of a label without its folders and marks.
+fn name_of(label: &str) -> Vec<String> {
+    unmarked(label.rsplit('/').next().unwrap_or(label))
 }
 
 fn replaces(file: &SourceFile, earlier: &DayFile) -> bool {
     let is_in_place = earlier.origin.path == file.address();
     10 * file.bytes >= earlier.bytes * if is_in_place { TENTHS_IN_PLACE } else { TENTHS_ELSEWHERE }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::name_of;
+
+    #[test]
+    fn a_marked_file_has_the_name_of_its_hour_and_of_no_other_probe() {
+        let name = name_of("s1/PRB02_20261027T1400Z.csv.gz");
+        assert_eq!(name_of("PRB02_20261027T1400Z_v2.csv.gz"), name);
+        assert_ne!(name_of("s1/NORTH_PRB02_20261027T1400Z.csv.gz"), name);
+    }
 }

@@ -428,7 +428,11 @@ impl Draft {
             let is_utc = name
                 .split(|it: char| !it.is_alphanumeric())
                 .any(|it| ["utc", "gmt", "zulu"].contains(&it));
-            if self.written.is_parquet && !is_utc {
+            if !is_utc && self.paths.iter().all(|path| is_named_in_utc(path)) {
+                lines
+                    .keys
+                    .push("zone = \"UTC\"   # inferred from the names of the files".to_owned());
+            } else if self.written.is_parquet && !is_utc {
                 let question = format!(
                     "which time zone {} is in: Parquet stores it without one, and programs write both UTC and local \
                      time that way",
@@ -525,6 +529,17 @@ const DECIMAL_COMMA: &str = "decimal = \",\"";
 /// What is proposed where instants name no zone.
 const ZONE: &str = "zone = \"local\"   # the timestamps have no time zone; \"local\" is the one in quorate.toml; \
     set \"UTC\" if they are in UTC";
+
+/// Whether a file's name says UTC, as a word or as the `Z` of `T0600Z`.
+fn is_named_in_utc(path: &Path) -> bool {
+    let name = path.file_name().unwrap_or_default().to_string_lossy().to_lowercase();
+    let is_zulu = |word: &str| {
+        let time = word.strip_suffix('z').and_then(|stamp| stamp.rsplit('t').next());
+        time.is_some_and(|time| time.len() >= 2 && time.bytes().all(|byte| byte.is_ascii_digit()))
+    };
+    name.split(|character: char| !character.is_alphanumeric())
+        .any(|word| word == "utc" || is_zulu(word))
+}
 
 /// What is asked where a date can be read in two ways.
 fn ask_for_order(column: &str) -> String {
