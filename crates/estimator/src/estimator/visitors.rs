@@ -69,9 +69,15 @@ impl Layout<'_> {
             (reading.product, reading.column) != (self.reading.product, self.reading.column)
         });
         let divided = Division::of(request, self).filter(|division| division.has_totals());
+        // Any part of a place's people is held within their total, which is scaled too.
+        let is_scaled = |key: &Dimension| {
+            [Dimension::PresentIn, Dimension::Zone].contains(key)
+                && *request.measure == PEOPLE
+                && !is_legacy(self.release)
+        };
         let scaled = divided
             .map(|division| division.place_key)
-            .or_else(|| self.place_of_people(request).map(|position| self.keys()[position]));
+            .or_else(|| self.keys().iter().copied().find(is_scaled));
         let lacks_totals = |place_key: Dimension| {
             let mut totals =
                 VISITORS.counted().readings.iter().filter(|reading| reading.needs.is_empty());

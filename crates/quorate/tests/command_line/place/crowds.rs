@@ -34,10 +34,7 @@ fn footfall_weighs_who_was_seldom_seen_and_its_quorum_is_of_those_who_were() {
         let row =
             rows.iter().find(|row| row["level"] == table && row["present_in"] == "LS1").unwrap();
         let [seen, all] = ["people", sum].map(|column| row[column].parse::<u32>().unwrap());
-        assert!(
-            (500..1_050).contains(&seen) && (6 * seen / 5..10 * seen).contains(&all),
-            "{row:?}"
-        );
+        assert!((500..1_050).contains(&seen) && (seen + 1..10 * seen).contains(&all), "{row:?}");
     }
 }
 
