@@ -21,6 +21,7 @@ use jiff::tz::TimeZone;
 
 use crate::mapping::Mapping;
 use crate::readers::rows::{SourceRows, sample};
+use crate::sources::companions::is_about_delivery;
 use crate::sources::discovery::{SourceFile, discover_leniently};
 use crate::sources::file_format::Packing;
 use crate::store::{Object, Stores};
@@ -102,14 +103,21 @@ fn with_files(
             add(draft);
         }
     }
-    // Files without rows come last, to join the files with whose names they go.
+    // Files without rows come last, to join the files with whose names they go. One without a header tests nothing.
+    let headless: Vec<PathBuf> = empty
+        .iter()
+        .filter(|draft| !draft.has_columns())
+        .flat_map(|draft| draft.paths.clone())
+        .collect();
     empty.into_iter().for_each(add);
     draft::doubts::agree_on_ids(&mut drafts);
     let common = Common::of(&drafts, country);
     let tested = |draft: Draft| {
         let mut proposal = draft.propose(&common, home);
+        let mut to_test = draft.paths.clone();
+        to_test.retain(|path| !headless.contains(path));
         if proposal.open.is_empty()
-            && let Some(failure) = failure(&stores, &proposal.text, &draft.paths, home)
+            && let Some(failure) = failure(&stores, &proposal.text, &to_test, home)
         {
             proposal.ask(failure);
         }
@@ -131,7 +139,8 @@ fn files(stores: &Stores, paths: &[PathBuf], home: &TimeZone) -> Result<Vec<Path
         if found.is_empty() {
             return Err(Error::input(Code::I20, "the folder contains no data").at(path.display()));
         }
-        files.extend(found.into_iter().map(|(listed, _)| listed.path));
+        let data = found.into_iter().filter(|(listed, _)| !is_about_delivery(&listed.label));
+        files.extend(data.map(|(listed, _)| listed.path));
     }
     Ok(files)
 }

@@ -54,7 +54,11 @@ pub fn is_about_delivery(label: &str) -> bool {
     // The checksum of an hour may come before its file, whose day then waits. Any other lone one shows that a file was lost.
     has_ending(label, &DESCRIBING) && PartName::has_interval(label)
         || has_ending(label, &["part", "tmp", "temp", "ctl", "fin", "trg", "ok", "done"])
-        || ["manifest", "checksum", "md5sum", "sha1sum", "sha256sum", "sha512sum"]
+        || has_ending(label, &["log"])
+            && ["transfer", "upload", "ftp", "rsync", "delivery"]
+                .iter()
+                .any(|word| name.contains(word))
+        || ["readme", "manifest", "checksum", "md5sum", "sha1sum", "sha256sum", "sha512sum"]
             .iter()
             .any(|word| name.contains(word))
 }

@@ -189,6 +189,10 @@ const NOTATIONS: [(char, Option<char>); 4] =
     [('.', None), (',', None), (',', Some('.')), ('.', Some(','))];
 
 fn rank_of(text: &str, (thousands, decimal): (char, Option<char>)) -> Option<f64> {
+    // R writes a hundred thousand as 1e+05.
+    if text.contains(['e', 'E']) {
+        return text.parse().ok().filter(|rank: &f64| rank.is_finite());
+    }
     let (whole, fraction) = decimal.and_then(|mark| text.split_once(mark)).unwrap_or((text, "0"));
     let groups: Vec<&str> = whole.split([thousands, ' ', '\'']).collect();
     let (first, others) = groups.split_first()?;
@@ -248,6 +252,7 @@ mod tests {
             "Top sites, v1.2\n\"Rank\";\"Share\";\"Site\"\n2;0.5;\"Marca.com\"\n1;1.5;\"elpais.com/\"\n",
             "site,rank\nmarca.com,5000.0\nelpais.com,1000.0\n",
             "site,rank\nmarca.com,1.000\nelpais.com,500\n",
+            "site,rank\nmarca.com,1e+05\nelpais.com,5000\n",
             "site,rank\nmarca.com,1000.000\nelpais.com,999.000\n",
             "site,rank\nmarca.com,\"1,000\"\nelpais.com,500\n",
             "share;rank;site\n0,1;2,5;marca.com\n0,9;1,0;elpais.com\n",

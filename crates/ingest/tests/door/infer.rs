@@ -268,7 +268,7 @@ fn what_may_be_an_objection_or_a_place_is_asked_for_and_not_passed_over() {
     check("people.csv", &people, "customers", &[question], 3);
     let masts =
         rows("cell_id;x;y;valid_from", |it| format!("W{it};52013{it};18012{it};2020-01-01"));
-    check("masts.csv", &masts, "cells", &["X and Y of a national grid"], 2);
+    check("masts.csv", &masts, "cells", &["X and Y of a national grid"], 1);
 }
 
 #[test]
@@ -699,4 +699,48 @@ fn a_mapping_that_was_edited_or_already_matches_is_kept() {
     assert_eq!(adopt(), Adoption::Written(mapping("customers-2.toml")));
     assert_eq!(adopt(), Adoption::Kept(mapping("customers-2.toml")));
     assert_eq!(fs::read(mapping("customers.toml")).unwrap(), b"# caf\xe9");
+}
+
+#[test]
+fn a_delivery_of_probes_with_its_litter_leaves_only_what_no_file_can_tell() {
+    let folder = TempDir::new().unwrap();
+    let write = |name: &str, text: &str| fs::write(folder.path().join(name), text).unwrap();
+    let imsi = |row: usize| format!("23415700000000{row}");
+    let events = rows("EVT_TS,SERVED_IMSI,ECGI", |row| {
+        format!("2026-07-20 12:0{row}:04,{},234-15-10496{row}", imsi(row))
+    });
+    write("PRB01_20260720T1200Z.csv", &events);
+    write("PRB01_20260720T1300Z.csv", "");
+    write("PRB01_20260720T1400Z.csv.part", "EVT_TS,SERV");
+    write(
+        "cells.csv",
+        &rows("ECGI,LAT_WGS84,LON_WGS84", |row| format!("234-15-10496{row},51.45{row},-0.97{row}")),
+    );
+    let customer = |row: usize| {
+        format!(
+            "{},C00{row},196{row}-03-14,{},{},Y",
+            imsi(row),
+            ["CONSUMER", "M2M"][row % 2],
+            ["N", "Y"][row / 9]
+        )
+    };
+    write("crm.csv", &rows("IMSI,CUST_NBR,BIRTH_DT,ACCT_TYPE,ANALYTICS_OPTOUT,X", customer));
+    let (london, britain) =
+        (TimeZone::get("Europe/London").unwrap(), reference::Country::named("GB"));
+    let proposals =
+        ingest::infer_in_country(&[folder.path().to_owned()], &london, britain).unwrap();
+    let all: String = proposals.iter().map(|proposal| proposal.text.as_str()).collect();
+    for line in [
+        "cut = \"UTC\"",
+        "mcc = \"SERVED_IMSI\"",
+        "latitude = \"LAT_WGS84\"",
+        "account_id = \"CUST_NBR\"",
+        "birth_year = \"BIRTH_DT\"",
+        "sim_role = \"ACCT_TYPE\"",
+        "opt_out = \"ANALYTICS_OPTOUT\"",
+    ] {
+        assert!(all.contains(&format!("\n{line}")), "no `{line}` in:\n{all}");
+    }
+    let open: Vec<&String> = proposals.iter().flat_map(|proposal| &proposal.open).collect();
+    assert!(open.len() == 1 && open[0].contains("the holder of the contract"), "{open:?}");
 }

@@ -20,14 +20,16 @@ pub struct Agreement {
     in_utc: usize,
     /// The same in local time.
     at_home: usize,
-    /// Those of hourly files that write their times with a `Z`.
+    /// Those of hourly files that write their times or their names with a `Z`.
     hourly_in_utc: usize,
 }
 
 impl Agreement {
-    /// That of one file; none unless its name has a day and its times have a zone.
+    /// That of one file; none unless its name has a day, and its times have a zone or are said to be in UTC.
     pub fn of(path: &Path, time: &Profile, home: &TimeZone) -> Option<Self> {
-        time.instants().filter(|instants| instants.with_zone)?;
+        let is_declared = is_named_in_utc(path);
+        time.instants()
+            .filter(|instants| instants.with_zone || is_declared || says_utc(&time.name))?;
         let mut parts = folders(path);
         parts.retain(|folder| folder.contains('='));
         parts.push(name(path));
@@ -45,7 +47,8 @@ impl Agreement {
                 .filter(|clock| clock.date() == day && hour.is_none_or(|hour| hour == clock.hour()))
                 .count()
         };
-        let is_hourly_in_utc = hour.is_some() && time.all(|text| text.ends_with('Z'));
+        let is_hourly_in_utc =
+            hour.is_some() && (is_declared || time.all(|text| text.ends_with('Z')));
         Some(Self {
             rows: instants.len(),
             in_utc: agreeing(&TimeZone::UTC),
@@ -79,6 +82,24 @@ impl Agreement {
         };
         Some(format!("cut = \"UTC\"   # {reason}"))
     }
+}
+
+/// Whether a column's name says UTC.
+pub fn says_utc(column: &str) -> bool {
+    let name = column.to_lowercase();
+    name.split(|character: char| !character.is_alphanumeric())
+        .any(|word| ["utc", "gmt", "zulu"].contains(&word))
+}
+
+/// Whether a file's name says UTC, as a word or as the `Z` of `T0600Z`.
+pub fn is_named_in_utc(path: &Path) -> bool {
+    let name = name(path).to_lowercase();
+    let is_zulu = |word: &str| {
+        let time = word.strip_suffix('z').and_then(|stamp| stamp.rsplit('t').next());
+        time.is_some_and(|time| time.len() >= 2 && time.bytes().all(|byte| byte.is_ascii_digit()))
+    };
+    name.split(|character: char| !character.is_alphanumeric())
+        .any(|word| word == "utc" || is_zulu(word))
 }
 
 /// The hour that follows a day in a name, whatever stands between their digits.

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use jiff::tz::TimeZone;
 
 use super::Proposal;
-use super::cut::Agreement;
+use super::cut::{Agreement, is_named_in_utc, says_utc};
 use super::file_patterns::{self, name};
 use super::profile::Profile;
 use super::words::{self, Language, plain};
@@ -174,6 +174,12 @@ impl Draft {
         self.columns.first().map_or(0, |column| column.rows)
     }
 
+    /// Whether its files have a header or a row.
+    #[must_use]
+    pub fn has_columns(&self) -> bool {
+        !self.columns.is_empty()
+    }
+
     /// Whether the file of another draft can be read by the same mapping.
     #[must_use]
     pub fn is_like(&self, other: &Self) -> bool {
@@ -182,7 +188,7 @@ impl Draft {
             self.paths.iter().any(|path| Some(pattern(path)) == wanted)
         };
         // A file of a quiet hour has only its name to go by.
-        if other.columns.is_empty() {
+        if !other.has_columns() {
             return share(file_patterns::broad);
         }
         let pairs = || self.columns.iter().zip(&other.columns);
@@ -266,6 +272,7 @@ impl Draft {
             }
         }
         if class == Class::Events {
+            self.propose_network_of_sims(common, &mut lines);
             lines.keys_of_events(common);
         }
         lines.keys.extend(self.agreement.key(home).filter(|_| class.is_of_days()));
@@ -376,10 +383,7 @@ impl Draft {
             } else if class == Class::OptOut && name == "opt_out" {
                 self.objections(column, lines);
             } else if column.mandatory {
-                let Placeholder { constant, question } = missing(name);
-                let or = if name == "opt_out" { self.or_objections() } else { String::new() };
-                lines.open.push(format!("{question}{or}"));
-                lines.constants.push(format!("# {name} = {constant}   # {question}"));
+                self.ask_for(name, lines);
             }
             return;
         };
@@ -416,6 +420,40 @@ impl Draft {
         }
     }
 
+    /// Asks for a mandatory column that was not found.
+    fn ask_for(&self, name: &str, lines: &mut Lines) {
+        let Placeholder { constant, question } = missing(name);
+        let or = if name == "opt_out" { self.or_objections() } else { String::new() };
+        let asked = format!("{question}{or}");
+        if !lines.open.contains(&asked) {
+            lines.open.push(asked);
+        }
+        match constant {
+            Some(constant) => lines.constants.push(format!("# {name} = {constant}   # {question}")),
+            None => lines.columns.push(format!("# {name} = \"…\"   # {question}")),
+        }
+    }
+
+    /// Proposes a column of IMSIs as the network's code too, which tells visitors from abroad from invalid rows.
+    fn propose_network_of_sims(&self, common: &Common, lines: &mut Lines) {
+        let is_at_home =
+            |imsi: &&String| common.home_mcc.iter().any(|code| imsi.starts_with(&code.to_string()));
+        let has_imsis = |ids: &&Profile| {
+            plain(&ids.name).contains("imsi")
+                && ids.all(|id| id.len() == 15 && id.bytes().all(|byte| byte.is_ascii_digit()))
+                && 2 * ids.values.iter().filter(is_at_home).count() > ids.values.len()
+        };
+        if !lines.columns.iter().any(|column| column.starts_with("mcc = "))
+            && let Some(ids) = self.columns.iter().find(has_imsis)
+        {
+            lines.columns.push(format!(
+                "mcc = {}   # an IMSI begins with its country's code",
+                quoted(&ids.name)
+            ));
+            lines.used.insert(ids.name.clone());
+        }
+    }
+
     /// How the instants of a column are written, and their time zone.
     fn instants(&self, found: &Profile, common: &Common, lines: &mut Lines) {
         let Some(instants) = found.instants() else { return };
@@ -424,10 +462,7 @@ impl Draft {
             lines.key_of_dates(format!("time = \"{}\"", instants.format), is_open.then_some(found));
         }
         if !instants.with_zone {
-            let name = found.name.to_lowercase();
-            let is_utc = name
-                .split(|it: char| !it.is_alphanumeric())
-                .any(|it| ["utc", "gmt", "zulu"].contains(&it));
+            let is_utc = says_utc(&found.name);
             if !is_utc && self.paths.iter().all(|path| is_named_in_utc(path)) {
                 lines
                     .keys
@@ -530,17 +565,6 @@ const DECIMAL_COMMA: &str = "decimal = \",\"";
 const ZONE: &str = "zone = \"local\"   # the timestamps have no time zone; \"local\" is the one in quorate.toml; \
     set \"UTC\" if they are in UTC";
 
-/// Whether a file's name says UTC, as a word or as the `Z` of `T0600Z`.
-fn is_named_in_utc(path: &Path) -> bool {
-    let name = path.file_name().unwrap_or_default().to_string_lossy().to_lowercase();
-    let is_zulu = |word: &str| {
-        let time = word.strip_suffix('z').and_then(|stamp| stamp.rsplit('t').next());
-        time.is_some_and(|time| time.len() >= 2 && time.bytes().all(|byte| byte.is_ascii_digit()))
-    };
-    name.split(|character: char| !character.is_alphanumeric())
-        .any(|word| word == "utc" || is_zulu(word))
-}
-
 /// What is asked where a date can be read in two ways.
 fn ask_for_order(column: &str) -> String {
     format!("whether {column} has the day or the month first: every value fits both")
@@ -557,46 +581,47 @@ fn quoted(text: &str) -> String {
     toml::Value::from(text).to_string()
 }
 
-/// The constant that a draft proposes for a missing column, and the question that it asks.
+/// What a draft offers for a missing column.
 struct Placeholder {
-    constant: &'static str,
+    /// None where only a column will do.
+    constant: Option<&'static str>,
     question: &'static str,
 }
 
 /// The placeholder for a column that no file has, and the question to ask.
 fn missing(column: &str) -> Placeholder {
-    let (constant, question) = match column {
-        "account_id" => (
-            "\"\"",
-            "which column links the SIMs of one customer (map subscriber_id again if none does)",
-        ),
-        "user_is_holder" => (
-            "true",
-            "whether the holder of the contract uses the SIM: no recognised column shows this",
-        ),
-        "sim_role" => (
-            "\"phone\"",
+    let constant = match column {
+        "user_is_holder" => Some("true"),
+        "sim_role" => Some("\"phone\""),
+        "opt_out" => Some("false"),
+        _ => None,
+    };
+    let question = match column {
+        "account_id" => {
+            "which column links the SIMs of one customer (map subscriber_id again if none does)"
+        }
+        "user_is_holder" => {
+            "whether the holder of the contract uses the SIM: no recognised column shows this"
+        }
+        "sim_role" => {
             "whether all SIMs are people's phones: no recognised column identifies machines and businesses; check \
-             the columns that are not read",
-        ),
-        "birth_year" => (
-            "1980",
-            "which column has the year or date of birth: without it nobody is known to be an adult",
-        ),
-        "opt_out" => (
-            "false",
-            "whether a list of objections is delivered every day, so that this file needs no opt-out column",
-        ),
-        "cell_id" => ("\"…\"", "which column identifies the cell"),
-        "latitude" | "longitude" => (
-            "0.0",
+             the columns that are not read"
+        }
+        "birth_year" => {
+            "which column has the year or date of birth: without it nobody is known to be an adult"
+        }
+        "opt_out" => {
+            "whether a list of objections is delivered every day, so that this file needs no opt-out column"
+        }
+        "cell_id" => "which column identifies the cell",
+        "latitude" | "longitude" => {
             "which columns have latitude and longitude, in degrees: X and Y of a national grid, in metres, must be \
-             converted",
-        ),
-        "time" => ("\"…\"", "which column has the time"),
-        "subscriber_id" => ("\"…\"", "which column identifies the subscriber"),
-        "host" => ("\"…\"", "which column has the name of the host"),
-        _ => ("\"…\"", "which column has this value"),
+             converted"
+        }
+        "time" => "which column has the time",
+        "subscriber_id" => "which column identifies the subscriber",
+        "host" => "which column has the name of the host",
+        _ => "which column has this value",
     };
     Placeholder { constant, question }
 }

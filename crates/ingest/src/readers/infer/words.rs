@@ -327,6 +327,32 @@ pub fn plain(text: &str) -> String {
     text.to_lowercase().chars().map(bare).filter(|letter| letter.is_alphanumeric()).collect()
 }
 
+/// How databases shorten the words of a column's name.
+const ABBREVIATIONS: [(&str, &str); 14] = [
+    ("acct", "account"),
+    ("cust", "customer"),
+    ("subs", "subscriber"),
+    ("dt", "date"),
+    ("dte", "date"),
+    ("yr", "year"),
+    ("evt", "event"),
+    ("ts", "time"),
+    ("tm", "time"),
+    ("nbr", "number"),
+    ("num", "number"),
+    ("cd", "code"),
+    ("typ", "type"),
+    ("actv", "activation"),
+];
+
+/// The words of a column's name, each as [`plain`] has it and written out: `BIRTH_DT` is "birth" and "date".
+pub fn words_of(name: &str) -> impl Iterator<Item = String> {
+    name.split(|character: char| !character.is_alphanumeric()).map(plain).map(|word| {
+        let known = ABBREVIATIONS.iter().find(|(short, _)| *short == word);
+        known.map_or(word, |(_, long)| (*long).to_owned())
+    })
+}
+
 /// The same text as it is written where a keyboard has none of these letters.
 fn spelled_out(text: &str) -> String {
     let long =

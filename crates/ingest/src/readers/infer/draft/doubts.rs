@@ -9,7 +9,11 @@ use crate::readers::infer::words::{self, plain};
 use crate::record::schema::{Class, Column, Kind};
 
 /// Words in flag names that do not invert the meaning.
-const SAY_NOTHING: [&str; 14] = [
+const SAY_NOTHING: [&str; 18] = [
+    "analytics",
+    "insights",
+    "statistics",
+    "cd",
     "flag",
     "ind",
     "indicator",
@@ -41,19 +45,19 @@ fn inverted(column: &Column, found: &Profile) -> String {
 /// Lets all files of people name them by the same column, where they have one in common: SIMs or phone numbers.
 pub fn agree_on_ids(drafts: &mut [Draft]) {
     let names = |it: &Draft| -> BTreeSet<String> {
-        it.named("subscriber_id", Profile::has_ids, is_same)
-            .iter()
-            .map(|it| plain(&it.name))
-            .collect()
+        it.id_columns().iter().map(|column| plain(&column.name)).collect()
     };
-    let is_of_sim = |it: &String| it.contains("imsi");
+    let is_of_sim = |name: &String| is_name_of_sim(name);
     let people = [Class::Customers, Class::OptOut, Class::Events, Class::Web].map(Some);
     let people = drafts.iter().filter(|it| people.contains(&it.class));
     let all: Vec<BTreeSet<String>> = people.map(names).filter(|it| !it.is_empty()).collect();
     let mut common = all.iter().cloned().reduce(|all, own| &all & &own).unwrap_or_default();
-    if common.is_empty() && all.iter().all(|it| it.iter().any(|it| !is_of_sim(it))) {
-        // Each file has a phone number, under names of their own.
-        common = all.into_iter().flatten().filter(|it| !is_of_sim(it)).collect();
+    // Each file may have a phone number, or each the number of a SIM, under names of their own.
+    for of_sims in [false, true] {
+        let is_wanted = |name: &&String| is_of_sim(name) == of_sims;
+        if common.is_empty() && all.iter().all(|names| names.iter().any(|name| is_wanted(&name))) {
+            common = all.iter().flatten().filter(is_wanted).cloned().collect();
+        }
     }
     for draft in drafts {
         draft.common_ids.clone_from(&common);
@@ -78,6 +82,10 @@ pub fn unread_doubt(class: Class, column: &Profile) -> Option<String> {
     }
 }
 
+fn is_name_of_sim(name: &str) -> bool {
+    name.contains("imsi") || name.ends_with("supi")
+}
+
 /// Whether a column has exactly this name.
 fn is_same(own: &str, name: &str) -> bool {
     own == name
@@ -86,8 +94,19 @@ fn is_same(own: &str, name: &str) -> bool {
 impl Draft {
     /// The column of subscribers that all files have.
     pub(super) fn common_id(&self) -> Option<&Profile> {
-        let exact = self.named("subscriber_id", Profile::has_ids, is_same);
-        exact.into_iter().find(|it| self.common_ids.contains(&plain(&it.name)))
+        self.id_columns().into_iter().find(|it| self.common_ids.contains(&plain(&it.name)))
+    }
+
+    /// The columns whose names are those of subscribers, and any with a SIM's number, such as `served_imsi`.
+    fn id_columns(&self) -> Vec<&Profile> {
+        let mut columns = self.named("subscriber_id", Profile::has_ids, is_same);
+        let of_sims = self.columns.iter().filter(|column| {
+            is_name_of_sim(&plain(&column.name))
+                && column.has_ids()
+                && !self.is_of_other_party(column)
+        });
+        columns.extend(of_sims);
+        columns
     }
 
     /// Among the columns named like accounts, the one that joins the most SIMs: a customer has several contracts.

@@ -33,7 +33,8 @@ impl Draft {
         self.languages.iter().flat_map(|it| it.names(of)).for_each(|it| names.push(it));
         for name in names {
             let is_new = |it: &&Profile| {
-                is(&plain(&it.name), name)
+                (is(&plain(&it.name), name)
+                    || is(&words::words_of(&it.name).collect::<String>(), name))
                     && (it.values.is_empty() || fits(it))
                     && (of != "subscriber_id" || !self.is_of_other_party(it))
                     && (of != "end_date" || !words::is_of_commitment(&it.name))
@@ -97,6 +98,15 @@ impl Draft {
                     && !words::names("subscriber_id").any(|name| name == plain(&it.name))
             }
             "host" => has_hosts(it),
+            // Their values are telling enough for one word of the name, as in `LAT_WGS84`.
+            "latitude" | "longitude" | "birth_year" => {
+                let is_name = |word: String| words::names(column.name).any(|name| name == word);
+                !it.values.is_empty() && words::words_of(&it.name).any(is_name) && fits(it)
+            }
+            "sim_role" => it
+                .words()
+                .iter()
+                .any(|(word, _)| words::names("m2m").any(|name| name == plain(word))),
             _ => false,
         });
         own.next().filter(|_| own.next().is_none())
