@@ -1,6 +1,7 @@
 //! Refuses or holds files and days that can be read, but would give wrong figures.
 
 pub(crate) mod column_contract;
+pub(crate) mod day_windows;
 pub(crate) mod disk_space;
 pub(crate) mod file_versions;
 pub(crate) mod iceberg;

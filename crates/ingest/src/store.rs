@@ -6,6 +6,7 @@
 
 pub(crate) mod logged;
 pub(crate) mod name_dates;
+pub(crate) mod name_marks;
 pub(crate) mod name_parts;
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};

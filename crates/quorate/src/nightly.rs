@@ -9,6 +9,7 @@
 //! database or on the policy. Manual: docs/nightly.md.
 
 mod corrections;
+mod interim_notes;
 mod lists;
 mod load;
 mod release;

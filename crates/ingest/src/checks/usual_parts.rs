@@ -9,6 +9,7 @@ use jiff::civil::Date;
 use vault::day_checks::Doubt;
 use vault::list_history::DayFile;
 
+use super::day_windows::Clocks;
 use crate::store::name_parts::PartName;
 
 /// A day waits for parts that usually have a hundredth of its bytes.
@@ -33,14 +34,42 @@ impl Parts {
         parts
     }
 
+    /// Those of a delivery that is being loaded.
+    pub fn named<'files>(labels: impl Iterator<Item = &'files str>) -> Self {
+        let mut parts = Self::default();
+        for (date, part) in labels.filter_map(PartName::of) {
+            parts.0.entry(date).or_default().insert(part, 0);
+        }
+        parts
+    }
+
+    /// The same by the operator's days, instead of the dates in their names.
+    pub fn by_local_day(self, clocks: &Clocks) -> Self {
+        let mut local = Self::default();
+        for (named, sizes) in self.0 {
+            for (part, bytes) in sizes {
+                let day = part.minute.and_then(|minute| clocks.day_of(named, minute));
+                *local.0.entry(day.unwrap_or(named)).or_default().entry(part).or_default() += bytes;
+            }
+        }
+        local
+    }
+
+    /// Whether the source of a part writes several intervals a day.
+    fn divides_days(&self, part: &PartName) -> bool {
+        let of_source =
+            |sizes: &Sizes| sizes.keys().filter(|other| other.source == part.source).count();
+        part.minute.is_some() && self.0.values().any(|sizes| of_source(sizes) > 1)
+    }
+
     /// Whether a file that a date lacks adds to that date's files, and is no other export of the whole day.
     ///
     /// It is so if its source divides days into intervals, or if that source has a file beside this date's on other days.
-    pub fn is_completed_by(&self, date: Date, part: &PartName) -> bool {
+    /// A new probe shows that in the files that are `arriving`, if the date's other sources divide it too.
+    pub fn is_completed_by(&self, date: Date, part: &PartName, arriving: &Self) -> bool {
         let Some(present) = self.0.get(&date) else { return false };
-        let of_source =
-            |sizes: &Sizes| sizes.keys().filter(|other| other.source == part.source).count();
-        if part.minute.is_some() && self.0.values().any(|sizes| of_source(sizes) > 1) {
+        let has_intervals = || present.keys().any(|other| self.divides_days(other));
+        if self.divides_days(part) || arriving.divides_days(part) && has_intervals() {
             return true;
         }
         let has_all = |sizes: &Sizes| {
@@ -55,8 +84,15 @@ impl Parts {
     }
 
     /// The doubt of a day that lacks parts which most of the `latest` whole days have, and most of those `of_its_kind`.
-    pub fn absent(&self, day: Date, latest: &[Date], of_its_kind: &[Date]) -> Option<Doubt> {
+    pub fn absent(
+        &self,
+        day: Date,
+        latest: &[Date],
+        of_its_kind: &[Date],
+        clocks: &Clocks,
+    ) -> Option<Doubt> {
         let (present, mut usual) = (self.0.get(&day)?, self.usual(day, latest)?);
+        usual.retain(|part, _| part.minute.is_none_or(|minute| clocks.has_minute(day, minute)));
         if let Some(of_kind) = self.usual(day, of_its_kind) {
             usual.retain(|part, _| of_kind.contains_key(part));
         }
@@ -94,6 +130,7 @@ fn bytes<'parts>(parts: impl Iterator<Item = (&'parts PartName, &'parts u64)>) -
 #[cfg(test)]
 mod tests {
     use jiff::civil::date;
+    use jiff::tz::TimeZone;
 
     use super::*;
 
@@ -111,7 +148,8 @@ mod tests {
             sizes.extend(part.map(|part| (part, if hour < 5 { 100 } else { 1_000 })));
         }
         let earlier = [12, 11, 10, 9].map(|day| date(2026, 11, day));
-        parts.absent(date(2026, 11, 13), &earlier, &earlier).map(|doubt| doubt.to_string())
+        let clocks = Clocks { of_names: TimeZone::UTC, home: TimeZone::UTC };
+        parts.absent(date(2026, 11, 13), &earlier, &earlier, &clocks).map(|doubt| doubt.to_string())
     }
 
     #[test]

@@ -47,10 +47,8 @@ pub struct Reread {
     pub left: Vec<String>,
     /// By how much each day's rows changed.
     pub changes: Vec<String>,
-    /// Whether any were days of events.
-    pub has_events: bool,
-    /// Whether any were days of web records.
-    pub has_web: bool,
+    /// The class and the date of each day that was read again.
+    pub days: Vec<(&'static str, Date)>,
 }
 
 /// Reads the outdated days of a month again.
@@ -91,7 +89,7 @@ pub fn reread(instance: &Instance, period: Period, clock: &dyn Clock) -> Result<
                 Err(cause) => {
                     let days = spans(days.iter().copied()).concat();
                     outcome.left.push(format!(
-                        "{}: the corrected list has not reached {days}, since {}: quorate ingest --replace {days} SOURCE",
+                        "{}: {days} could not be read again, since {}: quorate ingest --replace {days} SOURCE",
                         class.name(),
                         cause.what()
                     ));
@@ -107,8 +105,7 @@ pub fn reread(instance: &Instance, period: Period, clock: &dyn Clock) -> Result<
             };
             let has_new_parts =
                 |day: &Date| sources.checks.get(day).is_some_and(|check| check.has_new_parts);
-            *if class == Class::Web { &mut outcome.has_web } else { &mut outcome.has_events } =
-                true;
+            outcome.days.extend(done.iter().map(|day| (class.name(), *day)));
             let how = if done.iter().all(has_new_parts) {
                 "with the files that came late or were corrected"
             } else if done.iter().all(is_late) {

@@ -13,10 +13,12 @@ use vault::Vault;
 use vault::instance::Instance;
 
 use crate::record::schema::Class;
+use crate::sources::companions::is_about_delivery;
 use crate::sources::load_options::IngestOptions;
 use crate::sources::months::Months;
 use crate::sources::{delta, discovery};
 use crate::store::name_dates::dates;
+use crate::store::name_parts::PartName;
 use crate::store::{Listed, Stores, is_hidden};
 
 const MARKER: &str = "_SUCCESS";
@@ -110,6 +112,21 @@ pub fn deliveries(source: &Path) -> Result<Found> {
 }
 
 impl Delivery {
+    /// Whether all that came after its marker are parts of days, such as hourly files, that have rested for an hour.
+    /// Probes add late files without writing the marker again.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_only_late_parts(&self, now: Timestamp) -> bool {
+        let is_whole = |file: &Listed| {
+            let is_part = PartName::has_interval(&file.label) || is_about_delivery(&file.label);
+            is_hidden(&file.label)
+                || file.object.modified <= self.marked
+                || is_part && now.duration_since(file.object.modified).as_hours() >= 1
+        };
+        let files = Stores::new().and_then(|stores| stores.open(&self.folder)?.files());
+        files.is_ok_and(|files| files.iter().all(is_whole))
+    }
+
     /// Whether it has nothing but side files, such as outages, for which no release has to wait.
     #[doc(hidden)]
     #[must_use]

@@ -23,6 +23,8 @@ use crate::sources::file_format::{Packing, is_plain_csv, is_wide};
 use crate::sources::row_offsets::{LineMarks, Mark};
 use crate::sources::side_files::SideFiles;
 use crate::store::name_dates::dates;
+use crate::store::name_marks::without_last_mark;
+use crate::store::name_parts::PartName;
 use crate::store::{Beside, Listed, Object, Stores, is_hidden};
 use error::{Error, Result, io_error};
 use vault::list_history::FileOrigin;
@@ -133,12 +135,14 @@ impl SourceFile {
             && days == crate::store::name_dates::dates(&self.label)
     }
 
-    /// The digest of its mapping's settings, without comments. The limit on invalid rows changes no row.
+    /// The digest of its mapping's settings, without comments. The limit on invalid rows and the rule for new columns
+    /// change no row of a file that was loaded.
     #[must_use]
     pub fn mapping_digest(&self) -> String {
         let text = std::fs::read_to_string(&self.mapping.path).unwrap_or_default();
         let mut keys: toml::Table = text.parse().unwrap_or_default();
         keys.remove("max_bad_share");
+        keys.remove("contract");
         blake3::hash(keys.to_string().as_bytes()).to_hex().chars().take(16).collect()
     }
 
@@ -418,7 +422,9 @@ fn is_hidden_data(label: &str) -> bool {
     let (folders, name) = label.rsplit_once('/').unwrap_or(("", label));
     let mut endings = name.rsplit('.').skip_while(|it| ["gz", "zst"].contains(it));
     let is_data = endings.next().is_some_and(|it| DATA.contains(&it.to_ascii_lowercase().as_str()));
-    is_hidden(name) && !name.starts_with("._") && !is_hidden(folders) && is_data
+    // Uploads hide a file by a dot until it is whole. If it is a part of a day, that day names it as absent.
+    let is_upload = name.starts_with('.') && PartName::has_interval(label);
+    is_hidden(name) && !name.starts_with("._") && !is_hidden(folders) && is_data && !is_upload
 }
 
 fn claim(
@@ -447,6 +453,12 @@ fn claim(
     {
         // The source may be the folder that a pattern names.
         claimed_by = claimed(&[&format!("{folder}/{bare}")]);
+    }
+    if claimed_by.is_empty()
+        && let Some(original) = without_last_mark(name)
+    {
+        // A file that is sent again belongs to the mapping of the first.
+        claimed_by = claimed(&[&original]);
     }
     let claimed = claimed_by;
     match claimed.as_slice() {

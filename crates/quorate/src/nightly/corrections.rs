@@ -5,7 +5,7 @@
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
-use engine::run::{Run, priced};
+use engine::run::{Run, Series, priced};
 use engine::status::{Release, ReleaseState};
 use error::Result;
 use ingest::{Delivery, IngestReport};
@@ -16,30 +16,27 @@ use vault::Vault;
 use super::load::name;
 use super::{Night, Step};
 
-/// Which records of a month a run has changed after they were sealed.
-#[derive(Clone, Copy, Default)]
+/// The days of a month that a run has changed after they were sealed.
+#[derive(Default)]
 pub(super) struct Changed {
-    events: bool,
-    web: bool,
+    events: BTreeSet<Date>,
+    web: BTreeSet<Date>,
 }
 
 impl Night<'_> {
-    pub(super) fn note_change(&mut self, month: Period, events: bool, web: bool) {
-        let changed = self.changed.entry(month).or_default();
-        *changed = Changed { events: changed.events || events, web: changed.web || web };
+    pub(super) fn note_change(&mut self, class: &str, day: Date) {
+        let changed = self.changed.entry(Period::of(day)).or_default();
+        if class == "web" { &mut changed.web } else { &mut changed.events }.insert(day);
     }
 
     /// Says what it would cost to correct the releases that were made before their days changed. It corrects none.
     pub(super) fn price_corrections(&mut self, run: &Run<'_>, releases: &[Release]) {
         for (month, changed) in std::mem::take(&mut self.changed) {
-            let is_published = |release: &&Release| {
-                matches!(release.state, ReleaseState::Published { .. })
-                    && release.period == month.to_string()
-            };
             self.step("correction", |night| {
                 let mut notes = Vec::new();
-                for Release { product, .. } in releases.iter().filter(is_published) {
-                    notes.extend(correction_of(run, product, month, changed)?);
+                for release in releases.iter().filter(|release| release.period == month.to_string())
+                {
+                    notes.extend(correction_of(run, release, month, &changed)?);
                 }
                 let what = format!("{month} was released before its days changed");
                 Ok((!notes.is_empty()).then(|| Step { notes, ..night.did(what) }))
@@ -92,7 +89,7 @@ impl Night<'_> {
                     let notes = night.steps.iter_mut().map(|it| &mut it.notes);
                     notes.for_each(|all| all.retain(|it| !it.contains(&advice)));
                 }
-                night.note_change(Period::of(day), class == "events", class == "web");
+                night.note_change(class, day);
                 let mut notes: Vec<String> =
                     report.warnings.iter().map(|it| format!("warning: {it}")).collect();
                 notes.push("figures that are already published stay as they are".to_owned());
@@ -107,17 +104,27 @@ impl Night<'_> {
     }
 }
 
-/// The command that corrects a product, with its price; none if the product reads no changed record.
+/// The command that corrects a product, with its price; none if it has published nothing of a changed day.
 fn correction_of(
     run: &Run<'_>,
-    name: &str,
+    release: &Release,
     month: Period,
-    changed: Changed,
+    changed: &Changed,
 ) -> Result<Option<String>> {
+    let name = release.product;
     let Ok(listed) = run.policy.product(name) else { return Ok(None) };
     let view = listed.product.view;
     let reads_events = view.is_of_stays() || view.is_of_presence();
-    if !(changed.events && reads_events || changed.web && view.is_of_web()) {
+    let events = changed.events.iter().filter(|_| reads_events);
+    let days: BTreeSet<Date> =
+        events.chain(changed.web.iter().filter(|_| view.is_of_web())).copied().collect();
+    let is_outdated = match Series::of(&*run.history()?, name, month) {
+        Some(series) if listed.product.is_series() => {
+            series.undrawn(days.iter().copied()).len() < days.len()
+        }
+        _ => !days.is_empty() && matches!(release.state, ReleaseState::Published { .. }),
+    };
+    if !is_outdated {
         return Ok(None);
     }
     let policy = priced((run.instance, run.policy, &*run.history()?), month, Some(name))?;

@@ -93,7 +93,7 @@ impl Night<'_> {
                 if !reread.done.is_empty() {
                     let mut notes = [reread.changes, reread.left].concat();
                     notes.push("figures that are already published stay as they are".to_owned());
-                    night.note_change(month, reread.has_events, reread.has_web);
+                    reread.days.into_iter().for_each(|(class, day)| night.note_change(class, day));
                     return Ok(Some(Step { notes, ..night.did(reread.done.join("; ")) }));
                 }
                 let mut waiting = vault.outdated_days().into_iter();

@@ -30,7 +30,7 @@ impl Night<'_> {
     /// # Errors
     /// A fault when the journal cannot be written.
     pub(super) fn load(&mut self) -> Result<Loads> {
-        let mut loads = Loads::default();
+        let (mut loads, before) = (Loads::default(), Vault::open(self.instance).ok());
         let (all, mut refused) = self.find();
         let list = self.newest_list(&all);
         let mut due: Vec<&Delivery> = all.iter().filter(|it| !self.is_loaded(it)).collect();
@@ -72,6 +72,7 @@ impl Night<'_> {
         if self.mode == Mode::Act {
             self.correct(&all, &lists);
             self.reread();
+            self.renew_notes(before.as_ref());
         }
         loads.unmarked = self.journal.unmarked.keys().copied().collect();
         let is_dispensable = |own: &&Refused| {
@@ -104,7 +105,9 @@ impl Night<'_> {
         // The marker of a folder that was loaded before says nothing about files that were added since.
         let is_growing = |it: &mut Delivery| {
             let before = self.journal.loaded.get(&name(&it.folder));
-            it.has_newer_files && before.is_some_and(|before| before.listing != it.listing)
+            it.has_newer_files
+                && before.is_some_and(|before| before.listing != it.listing)
+                && !it.has_only_late_parts(self.clock.now())
         };
         let growing: Vec<Delivery> = all.extract_if(.., is_growing).collect();
         self.journal.unmarked.clear();

@@ -5,6 +5,7 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
+use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 
 /// A place is judged in spans of three hours.
@@ -98,6 +99,27 @@ pub enum Decision {
     Mark,
     /// It is left out of everything.
     Skip,
+}
+
+/// How a warning ends if its day waits for files, and if it waits for the operator.
+const WAITS_FOR_FILES: &str = "; it counts once they have come";
+const WAITS_FOR_DECISION: &str =
+    "; nothing counts it until you decide: `quorate status` has the choices";
+
+impl Doubt {
+    /// What a load says of a day with this doubt.
+    #[must_use]
+    pub fn warning(&self, class: &str, day: Date, delivery: Delivery) -> String {
+        let waits =
+            if delivery == Delivery::Arriving { WAITS_FOR_FILES } else { WAITS_FOR_DECISION };
+        format!("{class}: {day} {self}{waits}")
+    }
+
+    /// Whether a text ends as such a warning does.
+    #[must_use]
+    pub fn is_warning(text: &str) -> bool {
+        text.ends_with(WAITS_FOR_FILES) || text.ends_with(WAITS_FOR_DECISION)
+    }
 }
 
 impl fmt::Display for Doubt {

@@ -74,6 +74,14 @@ impl Vault {
         self.accepts(class, day) || self.why_left_out(class, day) == Some(WhyLeftOut::Skipped)
     }
 
+    /// The warning about a day that has a doubt and no decision.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn warning_of(&self, class: &str, day: Date) -> Option<String> {
+        let check = self.check_of(class, day).filter(|_| !self.is_decided(class, day))?;
+        Some(check.doubt.as_ref()?.warning(class, day, check.delivery))
+    }
+
     /// None for a day that counts, or is not sealed.
     #[doc(hidden)]
     #[must_use]

@@ -203,7 +203,17 @@ impl Load<'_> {
                 self.period
             ))
         });
-        let edges: Vec<String> = edges.collect();
+        let mut edges: Vec<String> = edges.collect();
+        // The first day of a feed lacks the files of the date before, unless those are delivered too.
+        let begins_late = |day: &Date| {
+            let [earlier, later] = parts(*day);
+            open(*day) && self.period.contains(earlier) && !is_there(&earlier) && is_there(&later)
+        };
+        let first_day =
+            self.period.days().find(begins_late).filter(|_| sealed.days == 0 && !has_before);
+        edges.extend(first_day.filter(|day| days.contains(day)).map(|day| {
+            format!("{}: {day} is not loaded, since its first hours are in files of {}, which have not come", class.name(), parts(day)[0])
+        }));
         let whole = self.calendar.set(|it| open(it) && parts(it).iter().all(is_there));
         self.book.note(edges);
         Ok(whole)

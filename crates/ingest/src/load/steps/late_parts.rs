@@ -12,7 +12,6 @@ use vault::day_checks::Decision;
 use vault::list_history::{DayFile, DaySources, dates_in};
 
 use super::Load;
-use crate::checks::file_versions::unmarked;
 use crate::checks::usual_parts::Parts;
 use crate::readers::tally::Tally;
 use crate::record::calendar::DaySet;
@@ -20,6 +19,7 @@ use crate::record::schema::Class;
 use crate::seal::intake::SealedSet;
 use crate::sources::discovery::SourceFile;
 use crate::sources::months::local_days;
+use crate::store::name_marks::unmarked;
 use crate::store::name_parts::PartName;
 
 /// A new version has at least so many tenths of the earlier one's bytes. One that overwrote it must only not be cut off,
@@ -47,6 +47,7 @@ impl Load<'_> {
             return Ok(());
         }
         let parts = self.parts(class)?;
+        let arriving = Parts::named(files.iter().map(|file| file.label.as_str()));
         for (file, tally) in files.iter().zip(tallies).filter(|(file, _)| file.only.is_none()) {
             let Some((date, part)) = PartName::of(&file.label) else { continue };
             let late = self.days_with_late_rows(file, date, tally);
@@ -56,7 +57,7 @@ impl Load<'_> {
                 continue;
             }
             let days = match versions_of(sources, file)[..] {
-                [] if parts.is_completed_by(date, &part) => late,
+                [] if parts.is_completed_by(date, &part, &arriving) => late,
                 [earlier] if parts.is_divided(date) && replaces(file, &sources.files[earlier]) => {
                     late | sources.files.remove(earlier).days
                 }

@@ -18,6 +18,7 @@ use vault::visit::NO_HOUR;
 use vault::uncounted::ByConsent;
 
 use super::Load;
+use crate::checks::day_windows::Clocks;
 use crate::checks::usual_days::{Feed, Judge, Seen};
 use crate::checks::usual_parts::Parts;
 use crate::people::roster::Excluded;
@@ -52,7 +53,9 @@ struct SealedFeed<'load> {
     /// The listed outages of the month, by district.
     outages: BTreeMap<u16, Vec<Outage>>,
     with_shut_masts: BTreeSet<u16>,
+    /// By local day.
     parts: Parts,
+    clocks: Clocks,
 }
 
 impl Load<'_> {
@@ -131,15 +134,13 @@ impl Load<'_> {
                 check.delivery = Delivery::InTime;
             }
             if let Some(doubt) = doubt.as_ref().filter(|_| lacks_parts && !lacked_parts) {
-                report
-                    .warnings
-                    .push(format!("{name}: {day} {doubt}; it counts once they have come"));
+                report.warnings.push(doubt.warning(name, day, Delivery::Arriving));
             }
             let waits = judge.days[&day].decision.is_none() && check.delivery == Delivery::InTime;
             if let Some(doubt) =
                 doubt.as_ref().filter(|_| waits && (check.doubt.is_none() || table != table_before))
             {
-                report.warnings.push(format!("{name}: {day} {doubt}; nothing counts it until you decide: `quorate status` has the choices"));
+                report.warnings.push(doubt.warning(name, day, Delivery::InTime));
             }
             (check.doubt, check.basis) = (doubt, basis);
         }
@@ -177,6 +178,13 @@ impl Load<'_> {
             self.month(class, before, &record, unseen, &|stored| self.vault.table(stored))
         };
         months.extend(read_before().ok().map(|month| (before, month)));
+        let (mappings, home) =
+            (crate::mapping::folder::mappings(self.instance)?, self.instance.zone());
+        let cut = mappings
+            .iter()
+            .filter(|mapping| mapping.class == class)
+            .find_map(|mapping| mapping.cut.clone());
+        let clocks = Clocks { of_names: cut.unwrap_or_else(|| home.clone()), home };
         Ok(SealedFeed {
             class,
             period: self.period,
@@ -185,7 +193,8 @@ impl Load<'_> {
             geography: &self.geography,
             outages: self.outages_by_district()?,
             with_shut_masts: much_shut_districts(intake),
-            parts: self.parts(class)?,
+            parts: self.parts(class)?.by_local_day(&clocks),
+            clocks,
         })
     }
 
@@ -331,7 +340,7 @@ impl Feed for SealedFeed<'_> {
     }
 
     fn absent_parts(&self, day: Date, latest: &[Date], of_its_kind: &[Date]) -> Option<Doubt> {
-        self.parts.absent(day, latest, of_its_kind)
+        self.parts.absent(day, latest, of_its_kind, &self.clocks)
     }
 
     fn code_of(&self, district: u16) -> String {

@@ -107,6 +107,45 @@ fn files_that_never_come_need_a_decision_and_ones_that_come_after_the_release_ge
 }
 
 #[test]
+fn probes_with_a_folder_each_give_no_warning_and_a_late_hour_needs_no_new_marker() {
+    let ((_root, timely), sound) = (new(""), sound());
+    timely.loads(&sound);
+    let (_root, site) = new("delivers = \"daily\"");
+    let late = format!("events/probe1_{SPOILED}_1200.csv");
+    for day in DAYS {
+        site.exports_by_hour(&sound, day, |record| record.day == day);
+        let [first, second] =
+            ["", "-second"].map(|end| site.0.join(format!("incoming/{day}{end}")));
+        for class in ["events", "web"] {
+            fs::create_dir_all(second.join(class)).unwrap();
+            for hour in 0..24 {
+                let name = format!("{class}/probe1_{day}_{hour:02}00.csv");
+                let to = if name == late { site.0.join("late.csv") } else { second.join(&name) };
+                fs::rename(first.join(&name), to).unwrap();
+            }
+        }
+        fs::write(second.join("_SUCCESS"), "").unwrap();
+        site::touch(&second.join("_SUCCESS"), night_of(day.tomorrow().unwrap()).0);
+        if day > SPOILED {
+            let path = site.0.join(format!("incoming/{SPOILED}-second/{late}"));
+            fs::rename(site.0.join("late.csv"), &path).unwrap();
+            site::touch(&path, night_of(day).0 + jiff::SignedDuration::from_hours(6));
+        }
+        let report = site.night_after(day);
+        let is_doubt = |warning: &&String| vault::day_checks::Doubt::is_warning(warning);
+        let doubts: Vec<_> = warnings(&report).into_iter().filter(is_doubt).collect();
+        assert_eq!(
+            (report.exit_code, doubts.len()),
+            (0, usize::from(day == SPOILED)),
+            "{:?}",
+            report.steps
+        );
+        assert!(doubts.iter().all(|doubt| doubt.contains("probe1_*.csv (12:00)")), "{doubts:?}");
+    }
+    assert_eq!((site.counted(), site.sightings()), (timely.counted(), timely.sightings()));
+}
+
+#[test]
 fn a_file_that_lacks_its_checksum_is_refused() {
     let (_root, site) = new("");
     site.exports_by_hour(&sound(), DAYS[0], |record| record.day == DAYS[0]);
