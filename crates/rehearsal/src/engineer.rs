@@ -7,7 +7,7 @@ use toml_edit::{Array, DocumentMut, Value};
 
 use crate::Result;
 use crate::feed::INBOX;
-use crate::program::{CONFIG, Program};
+use crate::program::{CONFIG, DATA, Program};
 use crate::scoreboard::{Intervention, Scoreboard};
 use crate::script::{FIRST_DAY, period_due, period_of};
 use crate::status::{Matter, SERIES};
@@ -26,13 +26,25 @@ impl Engineer<'_> {
         self.edit("no command sets up the nightly run", &settings)
     }
 
+    /// Says in the mappings that files are named in UTC, as `mapping infer` would. It is no intervention: no night has run yet.
+    pub fn declare_names_in_utc(&self) -> Result<()> {
+        for class in ["events", "web"] {
+            let path = self.program.dir.join(DATA).join(format!("mapping/{class}.toml"));
+            fs::write(&path, format!("cut = \"UTC\"\n{}", fs::read_to_string(&path)?))?;
+        }
+        Ok(())
+    }
+
     /// Gives up the days before the operator began, if the program waits for them; returns whether it did.
     pub fn skip_days_before_start(&mut self, waiting: &[Matter]) -> Result<bool> {
         let first = FIRST_DAY.first_of_month().to_string();
         let asks =
             |matter: &&Matter| matter.what.contains(&first) && matter.remedy.contains("skip_days");
         let Some(matter) = waiting.iter().find(asks) else { return Ok(false) };
-        let days = Array::from_iter([format!("{first}..{}", FIRST_DAY.yesterday()?)]);
+        let days = Array::from_iter([format!(
+            "{first}..{}",
+            self.board.settings.first_day().yesterday()?
+        )]);
         self.edit(&matter.what, &[("skip_days", days.into())])?;
         Ok(true)
     }

@@ -13,8 +13,8 @@ use simulator::score::{CensusGroup, Town, Zoning};
 use simulator::{Market, World};
 
 use crate::Result;
-use crate::probes::Probes;
-use crate::script::{FIRST_DAY, KILLED_NIGHT, LATE_DAY, Settings, period_of};
+use crate::probes::{Probes, checksum_of};
+use crate::script::{KILLED_NIGHT, LATE_DAY, Settings, period_of};
 
 /// The folder in which deliveries arrive, within the rehearsal's.
 pub(crate) const INBOX: &str = "deliveries";
@@ -24,18 +24,21 @@ const IN_EVERY_DELIVERY: [&str; 2] = ["opt_out.csv", "_SUCCESS"];
 
 const MANIFEST: &str = "manifest.txt";
 
-/// How often files miss a collection, and how many.
+/// How often files miss a collection, and how many. As many are collected twice.
 const LATE_ONE_NIGHT_IN: usize = 5;
 const LATE_FILES_MAX: usize = 3;
 
 pub(crate) struct Feed {
     dir: PathBuf,
+    first_day: Date,
     delivered: BTreeSet<Date>,
     /// None where each day is one file.
     probes: Option<Probes>,
     random: Rng,
     /// The files that missed the last collection, by their names in a delivery.
     late: Vec<PathBuf>,
+    /// Files of the last delivery that come once more: where each is, and its name in a delivery.
+    repeated: Vec<(PathBuf, PathBuf)>,
 }
 
 impl Feed {
@@ -43,10 +46,12 @@ impl Feed {
         let zone = TimeZone::get(if settings.abroad { "Asia/Dhaka" } else { "Europe/London" })?;
         Ok(Self {
             dir: dir.to_owned(),
+            first_day: settings.first_day(),
             delivered: BTreeSet::new(),
             probes: (!settings.whole_days).then(|| Probes::new(settings.seed, zone)),
             random: Rng::with_seed(settings.seed),
             late: Vec::new(),
+            repeated: Vec::new(),
         })
     }
 
@@ -82,7 +87,7 @@ impl Feed {
         if night == KILLED_NIGHT {
             self.deliver_days(&[LATE_DAY], written, false)?;
         }
-        let past = FIRST_DAY.series(1.day()).take_while(|day| *day < night);
+        let past = self.first_day.series(1.day()).take_while(|day| *day < night);
         let due: Vec<Date> =
             past.filter(|day| *day != LATE_DAY && self.delivered.insert(*day)).collect();
         // Nobody can know yet which files to expect.
@@ -110,11 +115,13 @@ impl Feed {
                 }
             }
         }
-        let came_late = std::mem::take(&mut self.late);
-        if may_be_late && self.probes.is_some() && self.random.usize(..LATE_ONE_NIGHT_IN) == 0 {
-            let first = self.random.usize(..names.len());
-            let end = names.len().min(first + self.random.usize(1..=LATE_FILES_MAX));
-            self.late = names.drain(first..end).collect();
+        let checksums: Vec<PathBuf> = names.iter().map(|name| checksum_of(name)).collect();
+        let (came_late, came_again) =
+            (std::mem::take(&mut self.late), std::mem::take(&mut self.repeated));
+        if may_be_late && self.probes.is_some() {
+            self.late = names.drain(self.some_of(names.len())).collect();
+            let repeated = &names[self.some_of(names.len())];
+            self.repeated = repeated.iter().map(|name| (folder.join(name), name.clone())).collect();
         }
         for name in &self.late {
             fs::rename(folder.join(name), held.join(name))?;
@@ -125,12 +132,26 @@ impl Feed {
             fs::rename(held.join(&name), folder.join(&name))?;
             names.push(name);
         }
+        for (earlier, name) in came_again {
+            fs::copy(earlier, folder.join(&name))?;
+            names.push(name);
+        }
         if self.probes.is_some() {
             let listed: Vec<_> = names.iter().map(|name| name.to_string_lossy()).collect();
             fs::write(folder.join(MANIFEST), listed.join("\n"))?;
             names.push(MANIFEST.into());
+            names.extend(checksums);
         }
         Ok(names)
+    }
+
+    /// The positions of a few consecutive files among so many; in most nights, none.
+    fn some_of(&mut self, files: usize) -> std::ops::Range<usize> {
+        if self.random.usize(..LATE_ONE_NIGHT_IN) > 0 {
+            return 0..0;
+        }
+        let first = self.random.usize(..files);
+        first..files.min(first + self.random.usize(1..=LATE_FILES_MAX))
     }
 
     fn deliver_days(

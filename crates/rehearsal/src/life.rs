@@ -17,8 +17,7 @@ use crate::partner::{LICENCE, Partner, Visit};
 use crate::program::{DATA, Program};
 use crate::scoreboard::Scoreboard;
 use crate::script::{
-    FIRST_DAY, FIRST_NIGHT, KILLED_NIGHT, LOSS_NIGHT, RELEASE_NIGHTS, Settings, period_due,
-    period_of,
+    FIRST_DAY, KILLED_NIGHT, LOSS_NIGHT, RELEASE_NIGHTS, Settings, period_due, period_of,
 };
 use crate::server::Server;
 use crate::status::{OwnZone, Plan, RunReport, SERIES, Status};
@@ -53,7 +52,7 @@ pub fn rehearse(
         }
     }
 
-    let mut life = Life { program, map, board, today: FIRST_DAY };
+    let mut life = Life { program, map, board, today: settings.first_day() };
     let keys = life.init()?;
     let partner = Partner::add(&life.program)?;
     let mut server = Server::start(&life.program, &mut life.board)?;
@@ -61,7 +60,7 @@ pub fn rehearse(
         progress(&format!("the night of {night}"));
         feed.deliver(night, settings.nights().any(|next| next.yesterday().ok() == Some(night)))?;
         life.night(night)?;
-        if night == FIRST_NIGHT {
+        if night == settings.first_night() {
             life.add_zone(&worlds[0])?;
         }
         if RELEASE_NIGHTS.contains(&night) {
@@ -108,6 +107,9 @@ impl Life {
         let made: Made = self.program.json(&init)?;
         if !has_flags {
             self.engineer().set_up_nightly_run()?;
+        }
+        if !self.board.settings.whole_days {
+            self.engineer().declare_names_in_utc()?;
         }
         Ok(made.keys.strip_prefix(&self.program.dir)?.display().to_string())
     }

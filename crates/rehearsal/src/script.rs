@@ -9,7 +9,9 @@ use simulator::{Market, Rates, World};
 
 /// The first day with data, a Wednesday in the middle of a month.
 pub(crate) const FIRST_DAY: Date = date(2026, 10, 28);
-pub(crate) const FIRST_NIGHT: Date = date(2026, 10, 29);
+
+/// The same a week earlier, for a feed of probes, which then has the change of the clocks on 25 October.
+const FIRST_DAY_OF_PROBES: Date = date(2026, 10, 21);
 
 /// The nights in which October and November are due under the default settings.
 pub(crate) const RELEASE_NIGHTS: [Date; 2] = [date(2026, 11, 4), LAST_NIGHT];
@@ -63,9 +65,17 @@ impl Settings {
         if self.abroad { Market::Bangladesh } else { Market::Britain }
     }
 
+    pub(crate) const fn first_day(&self) -> Date {
+        if self.whole_days { FIRST_DAY } else { FIRST_DAY_OF_PROBES }
+    }
+
+    pub(crate) fn first_night(&self) -> Date {
+        self.first_day().saturating_add(1.day())
+    }
+
     pub(crate) fn nights(&self) -> impl Iterator<Item = Date> {
-        let eventful = [FIRST_NIGHT, LOSS_NIGHT, KILLED_NIGHT];
-        let all = FIRST_NIGHT.series(1.day()).take_while(|night| *night <= LAST_NIGHT);
+        let eventful = [self.first_night(), LOSS_NIGHT, KILLED_NIGHT];
+        let all = self.first_night().series(1.day()).take_while(|night| *night <= LAST_NIGHT);
         all.filter(move |night| {
             !self.few_nights || eventful.contains(night) || RELEASE_NIGHTS.contains(night)
         })
@@ -74,7 +84,7 @@ impl Settings {
     /// The same people in each month, from the first day to the eve of the last night.
     pub(crate) fn worlds(&self) -> Vec<World> {
         let days: Vec<Date> =
-            FIRST_DAY.series(1.day()).take_while(|day| *day < LAST_NIGHT).collect();
+            self.first_day().series(1.day()).take_while(|day| *day < LAST_NIGHT).collect();
         let months = days.chunk_by(|day, next| day.month() == next.month());
         let worlds = months.map(|days| World {
             subscribers: self.sims,
