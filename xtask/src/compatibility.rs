@@ -66,13 +66,15 @@ mod tests {
         let record = read("xtask/compatibility/src/released/publication.rs");
         let model = read("crates/publication/src/model.rs");
         let lines: Vec<&str> = model.lines().map(str::trim).collect();
-        let mut added = 0;
+        let (mut added, mut enumeration) = (0, "");
         for [before, line] in lines.array_windows() {
+            enumeration = line.split_once(": Of").map_or(enumeration, |(name, _)| name);
             let declared =
                 line.split_once(" = ").filter(|(name, _)| name.chars().all(char::is_alphanumeric));
             let Some((variant, _)) = declared else { continue };
             let is_added = before.starts_with("#[cfg(feature = \"additions\")]");
-            assert_ne!(record.contains(&format!("::{variant} => ")), is_added, "{variant}");
+            let is_released = record.contains(&format!("::{enumeration}::{variant} => "));
+            assert_ne!(is_released, is_added, "{enumeration}::{variant}");
             added += usize::from(is_added);
         }
         assert!(added >= 2, "the lines of the model are no longer recognised");

@@ -14,6 +14,7 @@ mod ratios;
 mod resolution;
 mod shared_audiences;
 mod silent_crowds;
+mod slice;
 mod unanswered;
 mod visitors;
 mod wholes;
@@ -47,8 +48,8 @@ pub struct Estimator<'published> {
     pub model: &'published Model,
     /// By the id of the release.
     opened: RefCell<BTreeMap<(String, Basis), Tables>>,
-    /// Whether a column has any number, by release, table and column.
-    columns: RefCell<BTreeMap<[String; 3], bool>>,
+    /// Whether a column has any number, by release, table, column and slice.
+    columns: RefCell<BTreeMap<[String; 4], bool>>,
     /// By the id of the release, and by column.
     turnouts: RefCell<BTreeMap<(String, &'static str), Turnouts>>,
     district_map: OnceCell<DistrictMap>,

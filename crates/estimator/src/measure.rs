@@ -2,6 +2,7 @@
 
 use publication::dimension::Dimension as D;
 use publication::dimension::Dimension;
+use publication::dimension::bands::JOURNEYS;
 use serde::Serialize;
 
 /// Something that can be estimated.
@@ -119,10 +120,25 @@ pub(crate) struct Reading {
     pub refuses: &'static [Dimension],
     /// Whether it is of an average day, and the measure is of all days.
     pub times_days: bool,
+    /// In a table with this key, only the cells with this label are read.
+    pub slice: Option<Slice>,
+    /// Whether each person adds one or more, so that the people are a lower bound where the sum is hidden.
+    pub is_at_least_people: bool,
 }
 
+/// A key and one of its labels.
+pub(crate) type Slice = (Dimension, &'static str);
+
 const fn read(product: &'static str, column: &'static str) -> Reading {
-    Reading { product, column, needs: &[], refuses: &[], times_days: false }
+    Reading {
+        product,
+        column,
+        needs: &[],
+        refuses: &[],
+        times_days: false,
+        slice: None,
+        is_at_least_people: false,
+    }
 }
 
 impl Reading {
@@ -134,6 +150,23 @@ impl Reading {
 
     const fn by(self, needs: &'static [Dimension]) -> Self {
         Self { needs, ..self }
+    }
+
+    const fn of_overnight_journeys(self) -> Self {
+        Self { slice: Some((D::Journey, JOURNEYS[1])), is_at_least_people: true, ..self }
+    }
+
+    const fn of_day_trips(self) -> Self {
+        Self {
+            slice: Some((D::Journey, JOURNEYS[0])),
+            needs: &[D::Journey],
+            is_at_least_people: true,
+            ..self
+        }
+    }
+
+    const fn undated(self) -> Self {
+        Self { refuses: DAY, ..self }
     }
 
     const fn for_all_days(self) -> Self {
@@ -181,6 +214,28 @@ const PARTS_OF_TRIPS: &[Dimension] = &[
     D::OriginActivity,
     D::DestinationActivity,
 ];
+
+/// Local authorities come first, since the default tables of journeys are by them.
+const DESTINATIONS: &[Dimension] = &[D::PresentLad, D::PresentIn];
+
+/// What each journey within the country has one value of; an overnight one has a length too.
+const PARTS_OF_JOURNEYS: &[Dimension] = &[
+    D::PresentLad,
+    D::PresentIn,
+    D::Region,
+    D::Area,
+    D::Lad,
+    D::AgeBand,
+    D::GenderPlus,
+    D::Gender,
+];
+const PARTS_OF_OVERNIGHT_JOURNEYS: &[Dimension] = &{
+    // A build without that key repeats the first of the others.
+    let length = if let Some(length) = D::LENGTH_OF_STAY { length } else { PARTS_OF_JOURNEYS[0] };
+    let mut parts = [length; PARTS_OF_JOURNEYS.len() + 1];
+    parts.split_at_mut(PARTS_OF_JOURNEYS.len()).0.copy_from_slice(PARTS_OF_JOURNEYS);
+    parts
+};
 
 const DIFFERENT: Counted = Counted {
     readings: &[],
@@ -331,6 +386,79 @@ measures! {
     SHARED_PEOPLE "shared_people", People, &[D::PresentIn, D::PresentLad],
     "Different people who were seen to stay both in a place and in another one, residents included."
     => Counted Counted { readings: &[read("cross_visit", PEOPLE_COLUMN)], within: Some(&PEOPLE), ..DIFFERENT };
+
+    OVERNIGHT_VISITORS "overnight_visitors", Count, DESTINATIONS,
+    "Residents of the country who stay a night or more outside their usual environment, at their main destination; each trip counts."
+    => Counted Counted {
+        readings: &[
+            read("tourism", ROWS).of_overnight_journeys().undated(),
+            read("tourism", PEOPLE_COLUMN).of_overnight_journeys().undated(),
+        ],
+        parts: PARTS_OF_OVERNIGHT_JOURNEYS,
+        ..ADDED
+    };
+
+    NIGHTS "nights", Count, DESTINATIONS,
+    "The nights of those overnight visitors; by date, the people who spend the night that begins on it."
+    => Counted Counted {
+        readings: &[
+            read("tourism", "nights").of_overnight_journeys(),
+            read("tourism", ROWS).by(DAY),
+            read("tourism", PEOPLE_COLUMN).by(DAY),
+        ],
+        parts: PARTS_OF_OVERNIGHT_JOURNEYS,
+        contains: Some(&OVERNIGHT_VISITORS),
+        ..ADDED
+    };
+
+    NIGHTS_PER_VISITOR "nights_per_visitor", Mean, DESTINATIONS,
+    "The average length of stay of overnight visitors, in nights."
+    => Quotient Quotient { of: &NIGHTS, over: &OVERNIGHT_VISITORS, over_all_sites: false, is_daily: false };
+
+    DAY_VISITORS "day_visitors", Count, DESTINATIONS,
+    "Residents of the country who spend three hours or more, and no night, outside their usual environment; each day out counts."
+    => Counted Counted {
+        readings: &[read("tourism", ROWS).of_day_trips(), read("tourism", PEOPLE_COLUMN).of_day_trips()],
+        parts: PARTS_OF_JOURNEYS,
+        ..ADDED
+    };
+
+    TRIPS_ABROAD "trips_abroad", Count, &[],
+    "Trips abroad with a night or more, by the country of their main destination."
+    => Counted Counted {
+        readings: &[read("outbound", ROWS).of_overnight_journeys(), read("outbound", PEOPLE_COLUMN).of_overnight_journeys()],
+        parts: &[D::Mcc],
+        ..ADDED
+    };
+
+    NIGHTS_ABROAD "nights_abroad", Count, &[],
+    "The nights of those trips abroad."
+    => Counted Counted {
+        readings: &[read("outbound", "nights").of_overnight_journeys()],
+        parts: &[D::Mcc],
+        contains: Some(&TRIPS_ABROAD),
+        ..ADDED
+    };
+
+    DAY_TRIPS_ABROAD "day_trips_abroad", Count, &[],
+    "Visits to another country of three hours or more, without a night."
+    => Counted Counted {
+        readings: &[read("outbound", ROWS).of_day_trips(), read("outbound", PEOPLE_COLUMN).of_day_trips()],
+        parts: &[D::Mcc],
+        ..ADDED
+    };
+
+    SLEEPING_ELSEWHERE "sleeping_elsewhere", Count, &[D::District],
+    "Residents of a district who are outside it at 03:00 of a date, or of an average date."
+    => Counted Counted {
+        readings: &[read("displacement", PEOPLE_COLUMN)],
+        parts: &[D::District, D::PresentLad, D::PresentIn],
+        ..DAILY
+    };
+
+    MOVERS "movers", People, &[D::OriginLad],
+    "People whose home of one half-year lies in another local authority than that of the half-year before; there are more than these."
+    => Counted Counted { readings: &[read("migration", PEOPLE_COLUMN)], parts: &[D::OriginLad, D::DestinationLad], ..DIFFERENT };
 
     FOREIGN_VISITORS "foreign_visitors", People, &[D::PresentIn, D::PresentLad],
     "Phones from abroad on this network alone, by their main destination; unless day trips are chosen, those that stayed a night."

@@ -103,6 +103,18 @@ const fn profile(
     TidyTable { breakdowns, is_compared: false, ..monthly(name, measure, summary) }
 }
 
+const fn daily(name: &'static str, measure: &'static Measure, summary: &'static str) -> TidyTable {
+    TidyTable { grain: Grain::Day, is_compared: false, ..monthly(name, measure, summary) }
+}
+
+publication::with_additions! {
+    const REGION_AND_LENGTH: &[Dimension] = &[D::Region, D::LengthOfStay];
+}
+
+publication::without_additions! {
+    const REGION_AND_LENGTH: &[Dimension] = &[D::Region];
+}
+
 const HOURS: &[Dimension] = &[D::DayType, D::Hour];
 
 /// All tables.
@@ -132,11 +144,7 @@ pub static TABLES: &[TidyTable] = &[
             "one row for each place and whole week from Monday",
         )
     },
-    TidyTable {
-        grain: Grain::Day,
-        is_compared: false,
-        ..monthly("visits_by_day", &measure::VISITS, "one row for each place and date")
-    },
+    daily("visits_by_day", &measure::VISITS, "one row for each place and date"),
     monthly("visitors", &measure::VISITORS, "one row for each place and month"),
     profile(
         "visitors_by_group",
@@ -196,6 +204,61 @@ pub static TABLES: &[TidyTable] = &[
         "one row for each site, category or list, and month",
     ),
     monthly("web_minutes", &measure::WEB_MINUTES, "one row for each site or category, and month"),
+    monthly(
+        "overnight_visitors",
+        &measure::OVERNIGHT_VISITORS,
+        "one row for each destination and month",
+    ),
+    profile(
+        "overnight_visitors_by_group",
+        &measure::OVERNIGHT_VISITORS,
+        REGION_AND_LENGTH,
+        "one row for each destination, month, and home region or length of stay",
+    ),
+    monthly("nights", &measure::NIGHTS, "one row for each destination and month"),
+    daily(
+        "nights_by_day",
+        &measure::NIGHTS,
+        "one row for each destination and date on which a night begins",
+    ),
+    monthly("day_visitors", &measure::DAY_VISITORS, "one row for each destination and month"),
+    profile(
+        "day_visitors_by_group",
+        &measure::DAY_VISITORS,
+        &[D::Region],
+        "one row for each destination, month and home region",
+    ),
+    monthly(
+        "foreign_visitors",
+        &measure::FOREIGN_VISITORS,
+        "one row for each destination and month",
+    ),
+    monthly("foreign_nights", &measure::FOREIGN_NIGHTS, "one row for each destination and month"),
+    monthly("trips_abroad", &measure::TRIPS_ABROAD, "one row for each country and month"),
+    monthly("nights_abroad", &measure::NIGHTS_ABROAD, "one row for each country and month"),
+    monthly("day_trips_abroad", &measure::DAY_TRIPS_ABROAD, "one row for each country and month"),
+    daily(
+        "sleeping_elsewhere",
+        &measure::SLEEPING_ELSEWHERE,
+        "one row for each listed district and date",
+    ),
+    TidyTable {
+        breakdowns: &[D::PresentLad, D::PresentIn],
+        ..daily(
+            "sleeping_elsewhere_by_place",
+            &measure::SLEEPING_ELSEWHERE,
+            "one row for each listed district, date and place of the night",
+        )
+    },
+    TidyTable {
+        is_of_flows: true,
+        is_compared: false,
+        ..monthly(
+            "movers",
+            &measure::MOVERS,
+            "one row for each pair of places and half-year, by its last month",
+        )
+    },
 ];
 
 /// The text of the column `kind`.
@@ -332,7 +395,10 @@ impl TidyTable {
     /// the first has its rows: the one that a request for a place's code gets.
     fn kinds(&self, estimator: &Estimator<'_>) -> Vec<Dimension> {
         let mut named = BTreeSet::new();
-        let subjects = self.measure.subjects.iter().copied();
+        // A measure without a place of the geography is by country.
+        let subjects =
+            if self.measure.subjects.is_empty() { &[D::Mcc] } else { self.measure.subjects };
+        let subjects = subjects.iter().copied();
         subjects.filter(|subject| named.insert(kind_of(*subject, estimator))).collect()
     }
 
@@ -396,7 +462,9 @@ impl TidyTable {
         let (published, subject, labels) = (estimator.published, answer.by[0], &estimate.labels);
         let mut row = match (self.grain, &request.when) {
             (Grain::Week, When::Days(days)) => vec![days.first().map(ToString::to_string)],
-            (Grain::Day, _) => vec![labels.last().cloned()],
+            (Grain::Day, _) => vec![
+                request.by.iter().position(|key| *key == D::Day).map(|day| labels[day].clone()),
+            ],
             _ => Vec::new(),
         };
         row.push(Some(kind_of(subject, estimator).to_owned()));

@@ -392,6 +392,10 @@ impl<'scope> Work<'scope> {
         if self.scope.view == View::Migration {
             (home, from, to) = (home.or(to).or(from), None, None);
         }
+        // Tourists and evacuees do not live around the place where they are.
+        let at = at.filter(|_| {
+            !self.scope.view.has_domestic_journeys() && !self.scope.view.is_of_nights_away()
+        });
         let base = home.or(at).or(from).or(to).unwrap_or_else(|| self.place(None));
         let (group, noise) = self.places.all[base].weight(cell.groups())?;
         let own = self.places.all[base].mass;

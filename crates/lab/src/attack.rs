@@ -26,6 +26,7 @@ mod padded_pools;
 mod pooled;
 mod query_search;
 mod reconstruction;
+mod refuges;
 mod releases_over_time;
 mod rounds_of_zones;
 mod sticky_noise;
@@ -68,6 +69,7 @@ pub const OF_ENGINE: &[Attack] = &[
     differences_of_places::ATTACK,
     padded_pools::ATTACK,
     headcounts::ATTACK,
+    refuges::ATTACK,
     events::ATTACK,
     rounds_of_zones::ATTACK,
     estimates::ATTACK,

@@ -428,7 +428,9 @@ impl Policy {
     /// None that a default specification causes.
     pub fn with_unlisted(&self) -> Result<Self> {
         let mut all = self.clone();
-        for product in product::all().filter(|it| self.product(it.name).is_err()) {
+        // Nights away have no tables until the operator lists some places.
+        let unlisted = product::all().filter(|it| self.product(it.name).is_err());
+        for product in unlisted.filter(|product| !product.view.is_of_nights_away()) {
             let path = Path::new(product.name);
             all.products
                 .push(file::ProductFile::parse(path, product.template)?.check(path, product.name)?);

@@ -9,6 +9,7 @@ mod footfall;
 mod place;
 mod presence;
 mod residents;
+mod tourism;
 mod web_audience;
 mod zone_visitors;
 
@@ -53,7 +54,14 @@ impl Product {
     /// Whether it is a dated series, which is charged once a month and grows as days are loaded.
     #[must_use]
     pub fn is_series(&self) -> bool {
-        self.view == View::Present && self.rows.iter().all(|it| it.contains(&Dimension::Day))
+        self.view.is_of_instants() && self.rows.iter().all(|it| it.contains(&Dimension::Day))
+    }
+
+    /// Whether a new policy lists it, and gives it a share of the budget. The others have fixed prices, and need a decision
+    /// of the operator: a link between months, or a list of places.
+    #[must_use]
+    pub const fn is_default(&self) -> bool {
+        self.view.earlier_months() == 0 && !self.view.is_of_nights_away()
     }
 
     /// The bands of districts that `by` may name in its tables.
@@ -84,6 +92,7 @@ pub fn all() -> impl Iterator<Item = &'static Product> + Clone {
     with_footfall
         .chain([&footfall::FOOTFALL_PROFILES, &footfall::ZONE_FOOTFALL])
         .chain(audience::ADDED)
+        .chain(tourism::ADDED)
 }
 
 /// Whether a product has dimensions that this build lacks. Its line in a policy is then passed over.
@@ -150,14 +159,17 @@ pub fn write_preset(folder: &Path, times: NonZeroU64) -> Result<()> {
     write(folder, include_str!("../templates/policy/policy.toml"), |it| it.template, times)
 }
 
-/// Writes the policy of a new folder, with `times` the default caps: it lists every product that needs no link between
-/// months, and none of them has prices.
+/// The `policy.toml` of a new folder, up to its list of products.
+pub(crate) const CATALOGUE_POLICY: &str = include_str!("../templates/catalogue/policy.toml");
+
+/// Writes the policy of a new folder, with `times` the default caps: it lists every
+/// [default](Product::is_default) product, and none of them has prices.
 ///
 /// # Errors
 /// A fault when a file cannot be written.
 pub fn write_catalogue(folder: &Path, times: NonZeroU64) -> Result<()> {
-    let mut main = include_str!("../templates/catalogue/policy.toml").to_owned();
-    for Product { name, .. } in all().filter(|it| it.view.earlier_months() == 0) {
+    let mut main = CATALOGUE_POLICY.to_owned();
+    for Product { name, .. } in all().filter(|product| product.is_default()) {
         main += &format!("{name} = \"{name}.toml\"\n");
     }
     write(folder, &main, |it| it.catalogue, times)
@@ -169,11 +181,13 @@ fn write(
     of: fn(&Product) -> &'static str,
     times: NonZeroU64,
 ) -> Result<()> {
-    for (name, text) in all().map(|it| (it.name, of(it))).chain([("policy", main)]) {
+    // Nights away must keep a noise of 50, so more budget is of no use to them.
+    let products = all().map(|it| (it.name, of(it), !it.view.is_of_nights_away()));
+    for (name, text, is_scaled) in products.chain([("policy", main, true)]) {
         let path = folder.join(format!("{name}.toml"));
         let text = repriced(text, &|it| {
             let rho = Rho::from_nano(it.rho.nano().saturating_mul(times.get())).ok();
-            rho.filter(|rho| it.section != "questions" && *rho != it.rho)
+            rho.filter(|rho| is_scaled && it.section != "questions" && *rho != it.rho)
         });
         fs::write(&path, text).map_err(|cause| io_error("write", &path, &cause))?;
     }

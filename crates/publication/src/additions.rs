@@ -50,6 +50,10 @@ impl crate::model::Dimension {
     pub const ALSO_SITE: Option<Self> =
         cfg_select! { feature = "additions" => Some(Self::AlsoSite), _ => None };
 
+    /// The same for the nights of a journey.
+    pub const LENGTH_OF_STAY: Option<Self> =
+        cfg_select! { feature = "additions" => Some(Self::LengthOfStay), _ => None };
+
     /// Whatever has an audience: a site, or a group of them.
     pub const AUDIENCES: &[Self] = &[
         Self::Site,
@@ -59,4 +63,19 @@ impl crate::model::Dimension {
         Self::Owner,
         Self::List,
     ];
+}
+
+#[doc(hidden)]
+impl crate::model::View {
+    /// Whether it is the view `journey`, which has the journeys within the country too.
+    #[must_use]
+    pub const fn has_domestic_journeys(self) -> bool {
+        cfg_select! { feature = "additions" => matches!(self, Self::Journey), _ => false }
+    }
+
+    /// Whether it is the view `night_away`.
+    #[must_use]
+    pub const fn is_of_nights_away(self) -> bool {
+        cfg_select! { feature = "additions" => matches!(self, Self::NightAway), _ => false }
+    }
 }

@@ -54,6 +54,9 @@ declare! {
         Mcc = 47, "mcc", of(Field::Band, Values::Numbers(200, 800));
         /// Whether a journey has a night.
         Journey = 48, "journey", words(&b::JOURNEYS);
+        /// Nights of an overnight journey, in bands.
+        #[cfg(feature = "additions")]
+        LengthOfStay = 52, "length_of_stay", bands(b::LENGTHS_OF_STAY);
         /// District in which a trip began.
         Origin = 20, "origin", place(Role::Origin, Level::District);
         /// Local authority in which a trip began.
@@ -323,5 +326,13 @@ declare! {
             Amount(Measure::Calls), Amount(Measure::Texts), Amount(Measure::Megabytes)]);
         /// One row for each person whose home of the last six months lies in another authority than that of the six before.
         Migration = 14, "migration", OfView { earlier_months: 11, ..view(Reads::Stays, 1, &[Bin(D::OriginLad), Bin(D::DestinationLad)]) };
+        /// One row for each overnight trip or same-day visit of a customer, at its main destination in the country or abroad;
+        /// in a table by day, one for each of its nights. `outbound` is its part abroad, and `inbound` the same for foreign SIMs.
+        #[cfg(feature = "additions")]
+        Journey = 15, "journey", view(Reads::Stays, 1, &[Bin(D::PresentIn), Bin(D::PresentLad), Bin(D::Mcc), Bin(D::Journey), Bin(D::LengthOfStay), Bin(D::Day),
+            Amount(Measure::Nights)]);
+        /// One row for each night that a person spends outside the district of their home: a person is in one place at 03:00.
+        #[cfg(feature = "additions")]
+        NightAway = 16, "night_away", view(Reads::Stays, 1, &[Bin(D::PresentIn), Bin(D::PresentLad), Bin(D::Day)]);
     }
 }

@@ -60,7 +60,7 @@ pub enum Rows {
     Stays,
     /// Trips from a stay to the next.
     Trips,
-    /// Journeys across the border.
+    /// Overnight trips and same-day visits, within the country or across its border.
     Journeys,
     /// Different people by home and place of work, with an estimate of those who left no trace.
     Commuters,
@@ -129,6 +129,8 @@ pub const DECLARED: &[(&str, Properties)] = &[
     ("zone_footfall", OF_FOOTFALL),
     ("web_profiles", OF_VISITS),
     ("web_cross_visit", OF_VISITS),
+    ("tourism", OF_JOURNEYS),
+    ("displacement", PLAIN),
 ];
 
 impl Properties {

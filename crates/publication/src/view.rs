@@ -69,10 +69,16 @@ impl View {
         self.has(Holds::Amount(Measure::Observed))
     }
 
-    /// Whether its rows are journeys across the border.
+    /// Whether its rows are overnight trips and same-day visits.
     #[must_use]
     pub const fn is_of_journeys(self) -> bool {
         self.has(Holds::Bin(Dimension::Journey))
+    }
+
+    /// Whether a person has at most one row at each of some instants of a day, so that a series can draw its days apart.
+    #[must_use]
+    pub const fn is_of_instants(self) -> bool {
+        matches!(self, Self::Present) || self.is_of_nights_away()
     }
 
     /// How many months before its own it reads; each of them pays too.

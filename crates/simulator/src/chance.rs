@@ -27,6 +27,8 @@ pub(crate) enum Purpose {
     Spot,
     Variety,
     Antenna,
+    Holiday,
+    DayOut,
 }
 
 /// The stream of `purpose` for the thing named by `a` and `b`.
@@ -58,6 +60,8 @@ pub(crate) fn number(seed: u64, purpose: Purpose, a: u64, b: u64) -> u64 {
         Purpose::Spot => 16,
         Purpose::Variety => 17,
         Purpose::Antenna => 18,
+        Purpose::Holiday => 19,
+        Purpose::DayOut => 20,
     };
     mix(mix(mix(seed ^ purpose) ^ a) ^ b)
 }

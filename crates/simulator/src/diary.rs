@@ -17,7 +17,7 @@ use crate::sites::{Habits, Tastes};
 use crate::variety::journey;
 
 /// The minutes of a day; a change of the clocks is ignored.
-const DAY_MINUTES: u32 = 24 * 60;
+pub(crate) const DAY_MINUTES: u32 = 24 * 60;
 
 /// The days of one person, with all their devices.
 pub(crate) struct Diary {
@@ -139,7 +139,7 @@ impl Diary {
 
     fn add_stays(&mut self, world: &World, phone: &Customer, day: u16, plan: &Plan) {
         let spot = |place| spot_of(world.seed, phone.account, place);
-        let (mut here, mut since) = (self.home, 0);
+        let (mut here, mut since) = (spot(plan.first_place()), 0);
         for trip in plan.trips(day) {
             let departure = 60 * u32::from(trip.hour) + u32::from(trip.minute);
             self.stays.push(Stay { spot: spot(trip.from), day, minutes: since..departure });

@@ -91,6 +91,16 @@ impl Land {
         point(from).zip(point(to)).map_or(0.0, |(from, to)| distance_m(from, to))
     }
 
+    /// A random home about so far from another, as far as the land reaches.
+    pub fn home_at_distance(&self, from: u32, wanted_m: f64, rng: &mut fastrand::Rng) -> u32 {
+        let off = |to: &u32| (self.distance_m(from, *to) - wanted_m).abs();
+        let homes = u32::try_from(self.homes.len()).unwrap_or(1);
+        (0..16)
+            .map(|_| rng.u32(0..homes))
+            .min_by(|one, other| off(one).total_cmp(&off(other)))
+            .unwrap_or(from)
+    }
+
     /// The steps of the straight way between two homes, of about 500 m each.
     pub fn steps(&self, from: u32, to: u32) -> u32 {
         whole(self.distance_m(from, to) / STEP_M) + 1

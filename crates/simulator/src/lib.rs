@@ -20,6 +20,7 @@ pub mod score;
 mod settings;
 mod sites;
 mod table;
+mod tourism;
 pub mod truth;
 mod variety;
 mod world;

@@ -9,6 +9,7 @@ use crate::customers::{Customer, Hours, Role, Tie};
 use crate::day::{Day, SATURDAY, WEDNESDAY};
 use crate::land::Land;
 use crate::settings::World;
+use crate::tourism::{TimeAway, time_away};
 use crate::variety::{hours_in_town, regular_hours};
 
 /// 40 m/s, 144 km/h: faster than people travel, slower than what a door takes for a jump.
@@ -64,6 +65,13 @@ pub(crate) struct Trip {
     /// How long it takes.
     pub way_ms: u32,
     pub is_commute: bool,
+}
+
+impl Trip {
+    /// Whether it leads to another place.
+    pub const fn is_made(&self) -> bool {
+        self.from != self.to
+    }
 }
 
 /// What a customer does on a day.
@@ -123,7 +131,15 @@ impl Plan {
         let is_free_to_go = has_work
             && (plan.outing.0 == home || regular_hours.is_some() && plan.outing.0 != land.stadium);
         let own_hours = customer.hours.of_day(customer.index, day, &mut rng);
-        if let Some([back, leave]) =
+        let is_at_match = plan.outing.0 == land.stadium && plan.outing.0 != home;
+        let away = time_away((world, land), customer, day, &near);
+        // A day out gives way to a match, and a holiday to nothing.
+        if let Some(TimeAway { place, from, until }) =
+            away.filter(|away| !is_at_match || away.from == 0 || away.until == 24)
+        {
+            plan.at_night = from == 0 && until < 24;
+            plan.outing = if plan.at_night { (place, until, 24) } else { (place, from, until) };
+        } else if let Some([back, leave]) =
             customer.night_shifts(day).filter(|_| world.is_varied && has_work)
         {
             (plan.at_night, plan.is_commute) = (true, true);
@@ -158,7 +174,8 @@ impl Plan {
         plan
     }
 
-    /// The trips of the day, if the customer goes anywhere. The first and the last day of a run of night shifts have one.
+    /// The trips of the day, if the customer goes anywhere. The first and the last day of a run of night shifts, or of a
+    /// holiday, have one.
     pub fn trips(&self, day: u16) -> impl Iterator<Item = Trip> + use<> {
         let (away, first, second) = self.outing;
         let (from, to) = if self.at_night { (away, self.home) } else { (self.home, away) };
@@ -169,6 +186,19 @@ impl Plan {
         ]
         .into_iter()
         .filter(|trip| trip.from != trip.to && (1..24).contains(&trip.hour))
+    }
+
+    /// The same, or for a whole day away from home one that goes nowhere. They say where the customer is at each hour.
+    pub fn whereabouts(&self, day: u16) -> impl Iterator<Item = Trip> + use<> {
+        let (place, is_away) = (self.outing.0, self.outing.0 != self.home && !self.at_night);
+        let rest =
+            Trip { from: place, to: place, day, hour: 0, minute: 0, way_ms: 0, is_commute: false };
+        self.trips(day).chain((is_away && matches!(self.outing, (_, 0, 24))).then_some(rest))
+    }
+
+    /// Where the customer is when the day begins.
+    pub fn first_place(&self) -> u32 {
+        self.place(0)
     }
 
     /// Whether the customer has arrived somewhere else than at home, after some milliseconds of a local hour.

@@ -57,10 +57,7 @@ pub(crate) fn vary(world: &World, land: &Land, customer: &mut Customer) {
         if rng.f64() < FAR_COMMUTES {
             // Log-normal around 15 km, as far as the land reaches.
             let wanted_m = 15_000.0 * f64::from((0.7 * normal(&mut rng)).exp());
-            let off = |to: &u32| (land.distance_m(customer.home, *to) - wanted_m).abs();
-            let homes = u32::try_from(land.homes.len()).unwrap_or(1);
-            let best = (0..16).map(|_| rng.u32(0..homes)).min_by(|a, b| off(a).total_cmp(&off(b)));
-            customer.work = best.unwrap_or(customer.work);
+            customer.work = land.home_at_distance(customer.home, wanted_m, &mut rng);
         } else if rng.f64() < CENTRAL_JOBS {
             customer.work = land.in_town_centre(customer.home, &mut rng);
         }
@@ -110,7 +107,7 @@ pub(crate) fn hours_in_town(day: &Day, rng: &mut Rng) -> Option<(u8, u8)> {
 }
 
 /// Nearly standard normal: the sum of twelve uniform numbers.
-fn normal(rng: &mut Rng) -> f32 {
+pub(crate) fn normal(rng: &mut Rng) -> f32 {
     (0..12).map(|_| rng.f32()).sum::<f32>() - 6.0
 }
 

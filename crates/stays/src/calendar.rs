@@ -11,6 +11,8 @@ pub const DAY_BANDS: usize = 8;
 /// A loaded day.
 #[derive(Clone, Debug)]
 pub struct CalendarDay {
+    /// Its position in the month.
+    pub number: u8,
     /// Whether it is a weekend or a holiday.
     pub is_free: bool,
     /// The local hour of each of its steps; the day of a clock change has 23 or 25 hours.
@@ -32,6 +34,8 @@ pub struct Calendar {
     /// The first step of each day, and the step after the last.
     firsts: Vec<usize>,
     is_free: Vec<bool>,
+    /// The position of each day in the month.
+    numbers: Vec<u8>,
     /// The step at 03:00 of each day, and of the day after the last.
     nights: Vec<usize>,
 }
@@ -62,7 +66,8 @@ impl Calendar {
             firsts.push(steps.len());
         }
         nights.push(steps.len() + step_of(180.0));
-        Self { steps, firsts, nights, is_free: days.iter().map(|day| day.is_free).collect() }
+        let (is_free, numbers) = days.iter().map(|day| (day.is_free, day.number)).unzip();
+        Self { steps, firsts, is_free, numbers, nights }
     }
 
     /// The number of loaded days.
@@ -91,6 +96,13 @@ impl Calendar {
         self.steps.get(step).map_or(3, |step| step.hour)
     }
 
+    /// The steps from one to a later one, with those of the days between them that are not loaded.
+    pub(crate) fn steps_between(&self, earlier: usize, later: usize) -> usize {
+        let [from, to] = [earlier, later].map(|step| self.day(step));
+        let dates = usize::from(self.numbers[to] - self.numbers[from]);
+        later - earlier + DAY_STEPS * (dates - (to - from))
+    }
+
     pub(crate) fn len(&self) -> usize {
         self.steps.len()
     }
@@ -103,7 +115,9 @@ impl Calendar {
         self.is_free.iter().filter(|is_free| !**is_free).count()
     }
 
-    pub(crate) fn nights(&self) -> &[usize] {
+    /// The step of 03:00 on each day.
+    #[must_use]
+    pub fn nights(&self) -> &[usize] {
         &self.nights
     }
 
@@ -127,7 +141,7 @@ pub struct Clock {
 }
 
 /// The steps of a usual day.
-const DAY_STEPS: usize = 288;
+pub const DAY_STEPS: usize = 288;
 
 impl Clock {
     /// The clock that has this pace in each hour of the day.

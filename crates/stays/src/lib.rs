@@ -10,12 +10,15 @@
 //!    A stay also gets a weight, for the like stays that fell into silences.
 //! 4. `times` lays the stays out in time; `trips` and `workplace` follow from them.
 //!
+//! `journeys` finds the nights and days outside the usual environment, from the same sightings, home and clocks.
+//!
 //! What depends on the network is in [`Learned`], which `learning` estimates from noisy sums. All other numbers are in
 //! `parameters`. Guarantee: a person's month is a function of their sightings, address and token, of the public network
 //! and calendar, and of [`Learned`]. The method: docs/stays.md.
 
 mod calendar;
 mod geometry;
+mod journeys;
 mod kind;
 mod learned;
 pub mod learning;
@@ -28,6 +31,7 @@ mod unseen_scale;
 
 pub use calendar::{Calendar, CalendarDay};
 pub use geometry::Position;
+pub use journeys::{Journey, Traveller};
 pub use learned::Learned;
 pub use model::home::Home;
 pub use model::places::Place;

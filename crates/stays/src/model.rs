@@ -4,7 +4,7 @@ pub mod home;
 pub mod places;
 pub mod runs;
 pub mod stays;
-mod times;
+pub mod times;
 pub mod trips;
 pub mod workplace;
 

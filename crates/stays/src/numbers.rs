@@ -8,6 +8,9 @@
     reason = "counts are small, and a cast of a float saturates"
 )]
 
+/// Multiples of this spread evenly from 0 to 1, whatever their number.
+pub const GOLDEN_RATIO: f32 = 0.618_034;
+
 /// A count as a float.
 #[inline]
 pub fn float(count: usize) -> f32 {
@@ -47,6 +50,8 @@ pub enum Decision {
     Start,
     Departure,
     Thinning,
+    JourneyTimes,
+    JourneyNights,
 }
 
 /// The random numbers of one person. They follow from the person's secret token, so every count draws the same stays.

@@ -125,6 +125,26 @@ pub const MAST_LEVEL_SIGMAS: f32 = 15.0;
 /// How far a place's lasting runs lie from those of its level, as a share, because its stays have other lengths than usual.
 pub const WITHIN_LEVEL: f32 = 0.3;
 
+// Journeys. The first four define the usual environment and a same-day visit (Regulation (EU) 692/2011, Article 2).
+
+/// All that lies so near to the home, or to a place of routine, is usual. The regulation leaves the distance open.
+pub const VICINITY_M: f32 = 20_000.0;
+/// The visits a week that make a place one of routine: weekly ones, of which one in four may be left out.
+pub const ROUTINE_VISITS_A_WEEK: f32 = 0.75;
+/// A place in the country with more nights in one month is a second home, or the address is out of date.
+pub const HOLIDAY_NIGHTS_MAX: usize = 21;
+/// The shortest journey, and the least time at the destination of a same-day visit.
+pub const JOURNEY_MINUTES_MIN: f32 = 180.0;
+/// Somebody who is seen so near to 04:00 spends the night there.
+pub const NIGHT_REACH_MINUTES: f32 = 120.0;
+/// Three days: the longest silence within a journey. Roaming is dear, and a phone abroad changes between networks.
+pub const JOURNEY_SILENCE_MINUTES_MAX: f32 = 4_320.0;
+/// A phone that is used in so many half-hours a day is not silent for a night and so many minutes from 06:00 to 22:00,
+/// unless it is out of the network's sight.
+pub const BUSY_HALF_HOURS: usize = 12;
+/// See [`BUSY_HALF_HOURS`].
+pub const BUSY_SILENCE_MINUTES_MAX: f32 = 300.0;
+
 // The unseen.
 
 /// The most stays that one stay stands for. It bounds what one person adds to a figure.

@@ -78,6 +78,14 @@ pub fn check(
             .allowed("events that were loaded with `keep_visitors = true` in their mapping")
             .remedy("set it, and load the days again with `quorate ingest --replace DAYS`; nothing was charged"));
     }
+    if plan.view.has_domestic_journeys() && snapshot.geography.lads.len() < 2 {
+        return Err(missing(format!(
+            "{product} needs journeys between local authorities, and the geography has only one"
+        ))
+        .remedy(format!(
+            "use a wider geography, or run `quorate policy remove {product}`; nothing was charged"
+        )));
+    }
     let by: BTreeSet<Dimension> = plan.marginals().flat_map(|it| it.1.by.clone()).collect();
     let is_by_home = by.iter().any(|it| it.is_home() || *it == Dimension::HomeDistance);
     let needs = [

@@ -144,6 +144,7 @@ impl<'published> Estimator<'published> {
         let filters = filters_in(request, layout);
         let Some(division) = Division::of(request, layout) else {
             let mut cells = self.read(layout, &filters, request.measure.unit)?;
+            self.bound_hidden_sums(layout, &filters, request.measure.unit, &mut cells)?;
             releases.extend(self.add_silent_crowds(request, layout, &mut cells)?);
             self.add_residents_without_age(layout, &mut cells);
             releases.extend(self.scale_to_segments(request, layout, &mut cells)?);
@@ -158,6 +159,29 @@ impl<'published> Estimator<'published> {
             cells.retain(|cell| wanted.labels.contains(&cell.labels[division.key_position]));
         }
         Ok(cells)
+    }
+
+    /// Gives a sum that is not published the people of its cell, as a lower bound: 2,000 tourists made 2,000 trips at least.
+    fn bound_hidden_sums(
+        &self,
+        layout: &Layout<'_>,
+        filters: &[Filter],
+        unit: Unit,
+        sums: &mut [Estimate],
+    ) -> Result<()> {
+        if !layout.reading.is_at_least_people {
+            return Ok(());
+        }
+        let mut of_people = layout.clone();
+        of_people.reading.column = "people";
+        let has_sums = layout.reading.column != of_people.reading.column;
+        for (sum, people) in sums.iter_mut().zip(self.read(&of_people, filters, unit)?) {
+            let is_known = has_sums && sum.state == State::Published;
+            if !is_known && people.state == State::Published && people.labels == sum.labels {
+                *sum = Estimate { is_lower_bound: true, ..people };
+            }
+        }
+        Ok(())
     }
 
     /// The estimate of each selected cell of a table.
@@ -187,6 +211,7 @@ impl<'published> Estimator<'published> {
         let mut origin = Origin::new(layout.release, layout.table.name(), layout.keys(), column);
         origin.compared_with = compared_with.map(|basis| basis.density);
         origin.calibration = self.published.calibration();
+        origin.slice = layout.reading.slice;
         crate::legacy::daytime::note_gains(&origin, &*layout.table, &mut cells)?;
         let days = layout
             .release

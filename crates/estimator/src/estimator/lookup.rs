@@ -13,6 +13,7 @@ use publication::dimension::Dimension;
 use publication::{Manifest, MarginalRecord, Period};
 
 use super::Estimator;
+use super::slice::sliced;
 use crate::calendar::measured_days;
 use crate::float;
 use crate::measure::{Measure, Reading};
@@ -241,7 +242,7 @@ impl<'published> Estimator<'published> {
                     table.name().contains("_other_in_") || table.name().ends_with("_clipped");
                 layouts.extend((fits && !is_remainder).then(|| Layout {
                     release,
-                    table,
+                    table: sliced(table, reading.slice),
                     reading,
                     basis,
                 }));
@@ -265,8 +266,9 @@ impl<'published> Estimator<'published> {
     /// # Errors
     /// A fault when the release cannot be read.
     pub fn publishes(&self, layout: &Layout<'_>) -> Result<bool> {
-        let key =
-            [&layout.release.id, layout.table.name(), layout.reading.column].map(str::to_owned);
+        let Reading { column, slice, .. } = layout.reading;
+        let slice = slice.map_or("", |(_, label)| label);
+        let key = [&layout.release.id, layout.table.name(), column, slice].map(str::to_owned);
         if let Some(known) = self.columns.borrow().get(&key) {
             return Ok(*known);
         }

@@ -46,6 +46,9 @@ impl<'published> Estimator<'published> {
         let unit = request.measure.unit;
         answer.estimates = divisors.apply(&answer, unit, |dividend, divisor| match unit {
             Unit::Percent => dividend.percent_of(divisor),
+            _ if !have_same_cells(dividend, divisor) => {
+                Estimate::absent(dividend.labels.clone(), State::Withheld, unit)
+            }
             _ => dividend.over(divisor, unit).times(1.0 / days),
         });
         Ok(Some(answer))
@@ -245,6 +248,17 @@ impl Divisors {
         let divide = |dividend| divide(dividend, self.of(&answer.by, dividend).unwrap_or(&absent));
         answer.estimates.iter().map(divide).collect()
     }
+}
+
+/// Whether a mean of two sums is one. The nights of six destinations over the trips of one of them are no length of stay.
+fn have_same_cells(dividend: &Estimate, divisor: &Estimate) -> bool {
+    let [above, below] = [dividend.support, divisor.support];
+    let lack_the_same = (above.customers - below.customers).abs()
+        <= above.customers_noise.hypot(below.customers_noise);
+    dividend.state != State::Published
+        || dividend.is_lower_bound == divisor.is_lower_bound
+            && (!divisor.lacks_parts || lack_the_same)
+        || dividend.is_lower_bound && !divisor.is_lower_bound && !divisor.lacks_parts
 }
 
 /// The part of a whole that is not published. It belongs to the divisor of shares, and is never shown.

@@ -6,6 +6,7 @@ use publication::uncertainty::ReleaseErrors;
 use publication::{Density, Manifest};
 
 use crate::counts::Calibration;
+use crate::measure::Slice;
 use crate::published::Cell;
 use crate::quantity::Source;
 
@@ -26,6 +27,8 @@ pub struct Origin<'release> {
     /// What the operator's independent counts say of the errors.
     pub(crate) calibration: Calibration,
     pub(crate) is_legacy: bool,
+    /// A label that all its cells have, in a key that is not among its own.
+    pub(crate) slice: Option<Slice>,
     /// Read once for all cells of a table.
     pub(super) errors: Option<ReleaseErrors>,
 }
@@ -47,13 +50,15 @@ impl<'release> Origin<'release> {
             compared_with: None,
             calibration: Calibration::default(),
             is_legacy: is_legacy(release),
+            slice: None,
             errors: ReleaseErrors::of(release),
         }
     }
 
     /// The label of a cell in a key.
     pub(crate) fn label<'cell>(&self, cell: &'cell Cell, key: Dimension) -> Option<&'cell str> {
-        Some(&cell.labels[self.keys.iter().position(|other| *other == key)?])
+        let of_slice = self.slice.filter(|(other, _)| *other == key).map(|(_, label)| label);
+        of_slice.or_else(|| Some(&cell.labels[self.keys.iter().position(|other| *other == key)?]))
     }
 
     /// A source for each combination of a cell's labels in the chosen keys.
@@ -63,7 +68,8 @@ impl<'release> Origin<'release> {
         cell: &Cell,
         is_chosen: impl Fn(Dimension) -> bool,
     ) -> Source {
-        let labels = self.keys.iter().zip(&cell.labels).filter(|(key, _)| is_chosen(**key));
+        let labels = self.keys.iter().copied().zip(cell.labels.iter().map(String::as_str));
+        let labels = labels.chain(self.slice).filter(|(key, _)| is_chosen(*key));
         labels.fold(cause, |source, (key, label)| source.of(key.name()).of(label))
     }
 

@@ -214,6 +214,7 @@ impl Places<'_> {
             key.is_home() && key.level().is_some_and(|level| self.geography.word(level) == name)
         };
         let key = Dimension::named(name).or_else(|| dimension::ALL.into_iter().find(is_own_word));
+        let key = key.or((name == "country").then_some(Dimension::Mcc));
         key.ok_or_else(|| {
             refusal(format!("`{name}` is no key"))
                 .allowed("place, to, or a key of a release, such as day, hour, age_band, or district for homes")

@@ -26,7 +26,10 @@ fn a_small_day_is_bounded_and_a_withheld_one_leaves_its_week_without_an_upper_en
     assert!(small.figure().unwrap().high.is_some());
     let withheld = week_with_a_hidden_day(|release| release.manifest.cells_withdrawn = 1);
     assert_eq!(withheld.figure().unwrap().high, None);
-    assert!((0.0..THRESHOLD).contains(&(small.value().unwrap() - withheld.value().unwrap())));
+    assert!(
+        (THRESHOLD / 4.0..THRESHOLD)
+            .contains(&(small.value().unwrap() - withheld.value().unwrap()))
+    );
     let with_a_sensitive_site = week_with_a_hidden_day(|release| {
         release.manifest.snapshot = "presence 1-14".to_owned();
         release.manifest.record(publication::facts::Fact::Markings(1));

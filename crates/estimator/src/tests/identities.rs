@@ -4,7 +4,7 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 
 use publication::View;
-use publication::dimension::bands::STAYERS;
+use publication::dimension::bands::{JOURNEYS, STAYERS};
 use publication::dimension::{DAY_TYPES, Dimension as D};
 
 use super::one_number::lists;
@@ -44,6 +44,12 @@ fn contradictory(seed: u64) -> Operator {
         let (origins, ends) = ((D::Origin, &DISTRICTS[..]), (D::Destination, &DISTRICTS[..]));
         let (nights, work) = ((D::NightHome, &DISTRICTS[..]), (D::Workplace, &DISTRICTS[..]));
         let abroad = (D::Mcc, &["208", "262"][..]);
+        let (kinds, of_journeys) = ((D::Journey, &JOURNEYS[..]), ["rows", "nights"]);
+        let lengths = (D::LENGTH_OF_STAY.unwrap(), &["1 night", "2-3 nights"][..]);
+        let (regions, each_date) =
+            ((D::Region, &["E12000006", "E12000007"][..]), (D::Day, &dates[..]));
+        let authorities = &["E06000032", "E06000056"][..];
+        let (left, reached) = ((D::OriginLad, authorities), (D::DestinationLad, authorities));
         vec![
             new("residents")
                 .with(&[], &[], draw)
@@ -82,6 +88,26 @@ fn contradictory(seed: u64) -> Operator {
             new("inbound").with(&[PLACES], &["nights"], draw).with(
                 &[PLACES, abroad],
                 &["nights"],
+                draw,
+            ),
+            of_view("tourism", View::Journey)
+                .with(&[PLACES, kinds], &of_journeys, draw)
+                .with(&[PLACES, kinds, regions], &["rows"], draw)
+                .with(&[PLACES, lengths], &["rows"], draw)
+                .with(&[PLACES, each_date], &["rows"], draw),
+            new("outbound").with(&[kinds], &of_journeys, draw).with(
+                &[abroad, kinds],
+                &of_journeys,
+                draw,
+            ),
+            of_view("displacement", View::NightAway).with(&[HOMES, each_date], &[], draw).with(
+                &[HOMES, PLACES, each_date],
+                &[],
+                draw,
+            ),
+            of_view("migration", View::Migration).with(&[left], &[], draw).with(
+                &[left, reached],
+                &[],
                 draw,
             ),
             of_view("place_web", View::StaySite).with(&[PLACES, SITES], &[], draw),

@@ -81,7 +81,7 @@ fn criteria(facts: Facts<'_>) -> Section {
             (
                 "Can one person be singled out?",
                 &singling_out,
-                "differences-of-places own-areas differencing hidden-cells padded-pools headcounts estimates query-search",
+                "differences-of-places own-areas differencing hidden-cells padded-pools headcounts refuges estimates query-search",
             ),
             (
                 "Can records about one person be linked?",

@@ -1,4 +1,5 @@
-//! A town whose people are in every product: they commute for two days, call, text and read, and go abroad on the third.
+//! A town whose people are in every product: they commute for two days, call, text and read, spend the second night
+//! away, and go abroad on the third day.
 //!
 //! Each crowd sleeps at its own mast and works at the next. Guests from abroad spend the nights at the first.
 
@@ -49,7 +50,9 @@ pub(crate) fn files(more: u32) -> Vec<(String, String)> {
         for (at, sites) in SITES.iter().enumerate() {
             for id in (0..size(at)).map(|it| records::id(at, it)) {
                 for (hour, kind, is_at_work) in DAY {
-                    let mast = (at + usize::from(is_at_work)) % SITES.len();
+                    let is_on_holiday = matches!((day, hour), (1, 19..) | (2, ..=4));
+                    let mast = (at + if is_on_holiday { 2 } else { usize::from(is_at_work) })
+                        % SITES.len();
                     let place = if is_at_work && day == 2 {
                         ",208".to_owned()
                     } else {

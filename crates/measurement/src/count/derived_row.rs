@@ -28,6 +28,12 @@ pub const NO_SECTOR: u16 = u16::MAX;
 /// The hour of a row that has none. It is on no list, so the row is in no cell by hour or daypart.
 pub const NO_HOUR: u8 = 31;
 
+/// The same for the day, and for the length of a journey.
+pub const NO_DAY: u8 = 31;
+pub const NO_LENGTH: u8 = u8::MAX;
+const _: () =
+    assert!(!bands::LENGTHS_OF_STAY.edges().len().is_power_of_two(), "its bits need a spare value");
+
 /// Positions in the code list of `segment`.
 pub const RESIDENT: u8 = 0;
 pub const WORKER: u8 = 1;
@@ -156,6 +162,10 @@ impl DerivedLookups {
         if plan.view.is_of_journeys() && !rows.contains(&Dimension::Journey) {
             let bins = vec![bands::JOURNEYS[1].to_owned()];
             terms.push(Term::confined(plan, &Filter { dimension: Dimension::Journey, bins })?);
+        }
+        // The row of a night has a day and no length, and that of its journey a length and no day.
+        if plan.view.has_domestic_journeys() && !rows.contains(&Dimension::Day) {
+            terms.extend(Dimension::LENGTH_OF_STAY.map(|length| Term::listed(plan, length)));
         }
         if plan.view == View::Present {
             let bins =

@@ -2,7 +2,7 @@
 //!
 //! (1) The sightings are put on one line of steps (`timeline`). (2) The usual home is found, and gets a sector (`anchors`).
 //! (3) The crate `stays` infers places, stays and trips. (4) Each place gets a sector (`ground`), and each stay is cut into
-//! days (`timeline`). (5) The rows of the view follow (`rows`, `trips`, `present`, `zones`).
+//! days (`timeline`). (5) The rows of the view follow (`rows`, `trips`, `present`, `nights_away`, `zones`). Journeys need only the first two steps.
 //! Guarantee: the rows depend on this person's sightings and attributes, on the public network and the list of loaded days,
 //! and on what was learned and released before, and on nothing else. Proof: tally.md. Source: products §10.
 
@@ -10,6 +10,7 @@ mod anchors;
 mod ground;
 mod journeys;
 mod migration;
+mod nights_away;
 mod present;
 mod rows;
 #[cfg(test)]
@@ -39,6 +40,7 @@ use super::stage::Stage;
 use anchors::{Anchors, Residence, Work};
 pub use ground::Ground;
 use ground::{Day, Spot};
+use journeys::{Itinerary, Origin};
 use present::{EVERY_HOUR, HourGrid};
 use rows::{Habit, Life};
 use timeline::Piece;
@@ -57,6 +59,8 @@ enum RowForm {
     AverageDay,
     /// Present people by date, with a bit for each hour that any table reads.
     AtHours(u32),
+    /// Each night of a journey has a row too.
+    WithNights,
     /// No rows of a view, but the person's home, if it is not simply the address.
     NightHome,
 }
@@ -90,6 +94,8 @@ impl Derivation {
             let hours =
                 plan.families.iter().flat_map(|it| snapshot_hours_in(&it.finest(), &dayparts));
             RowForm::AtHours(hours.fold(0, |all, hour| all | 1 << hour))
+        } else if view.is_of_journeys() && plan.names(Dimension::Day) {
+            RowForm::WithNights
         } else if plan.sums(Measure::Kilometres) {
             RowForm::Kilometres
         } else {
@@ -290,22 +296,31 @@ impl Lived<'_> {
 
     /// Appends the packed rows of a view; that of migration needs the packed homes of `earlier` months.
     pub fn append(&mut self, of: &Deriver, earlier: &[u64], rows: &mut Vec<u64>) {
-        let (ground, token) = (&of.ground, self.person.token);
+        let ground = &of.ground;
         match of.view {
             _ if of.form == RowForm::NightHome => {
                 let day = ground.days.first().map_or(0, |day| day.number);
                 rows.extend(night_home_row::of(self.person, self.housed(), day));
             }
-            View::Inbound => {
-                journeys::inbound(self.days, (ground, token), &mut self.month.tally, rows);
-            }
-            View::Outbound => journeys::outbound(self.days, ground, &mut self.month.tally, rows),
+            view if view.is_of_journeys() => self.append_journeys(of, rows),
             View::Migration => {
                 let earlier = earlier.iter().copied().map(EarlierHome::unpack);
                 rows.extend(migration::row(self.home(), earlier, ground));
             }
             _ => self.append_of_stays(of, rows),
         }
+    }
+
+    fn append_journeys(&mut self, of: &Deriver, rows: &mut Vec<u64>) {
+        let (residence, ground) = (self.residence(), &*of.ground);
+        let Month { models, sightings, .. } = &*self.month;
+        let origin = match of.view {
+            View::Inbound => Origin::Abroad,
+            _ => Origin::of(&residence, sightings, ground),
+        };
+        let itinerary =
+            Itinerary { origin, sightings, days: self.days, token: self.person.token, ground };
+        itinerary.append(&models[of.model.0].1, of.form == RowForm::WithNights, rows);
     }
 
     fn append_of_stays(&mut self, of: &Deriver, rows: &mut Vec<u64>) {
@@ -346,6 +361,9 @@ impl Lived<'_> {
             (View::Trip, RowForm::Kilometres) => life.append_trips(TripLength::Kilometres, rows),
             (View::Trip, _) => life.append_trips(TripLength::Minutes, rows),
             (View::Routine, _) => rows.extend(life.routine().map(DerivedRow::pack)),
+            (view, _) if view.is_of_nights_away() => {
+                life.nights_away(anchors.registered_home(), sightings, rows);
+            }
             // The other views are not made of this month's stays alone.
             _ => {}
         }

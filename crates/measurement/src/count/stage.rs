@@ -61,14 +61,14 @@ impl Stage {
         self.round.is_some()
     }
 
-    /// Whether the cells of a plan depend on what was learned. Homes and journeys do not.
+    /// Whether the cells of a plan depend on what was learned. Homes do not.
     #[must_use]
     pub fn matters_to(plan: &PrivatePlan) -> bool {
         plan.passes().iter().any(|pass| Self::matters_to_view(pass.view))
     }
 
     pub(super) fn matters_to_view(view: View) -> bool {
-        view.is_of_stays() && !view.is_of_journeys() && view != View::Migration
+        view.is_of_stays() && view != View::Migration
     }
 }
 

@@ -97,7 +97,17 @@ impl CellIndex<'_> {
 
     /// In a series by segment: residents, workers and visitors add up to the people whom another table counts at the same
     /// hour, such as the daypart 10-16 at 13:00. Any further table of that hour repeats the total.
+    /// In a series of nights away, the places of a night add up to its total.
     pub(super) fn sums_of_series(&self) -> Vec<Partition> {
+        if self.plan.view.is_of_nights_away() {
+            let all = 0..self.tables.len();
+            let total = all
+                .clone()
+                .min_by_key(|table| self.tables[*table].0.rows.len())
+                .unwrap_or_default();
+            let parts = all.filter(|table| *table != total);
+            return parts.map(|table| self.partition([total, table], Kind::Nested)).collect();
+        }
         let Some(hour) = self.hour_of_segments() else { return Vec::new() };
         let (dayparts, rows) =
             (self.plan.codes.dayparts(), |at: usize| &self.plan.families[at].rows);

@@ -6,8 +6,8 @@
 use publication::View;
 
 use super::habits::{
-    FOREIGN_SIMS, HOURS_SEEN, OUTINGS, PLACES_EACH, RETURNING, STAYS_AT_HOME, Share, VISITS_A_DAY,
-    WORKING, reach,
+    FOREIGN_SIMS, HOURS_SEEN, JOURNEYS_A_DAY, OUTINGS, PLACES_EACH, RETURNING, STAYS_AT_HOME,
+    Share, VISITS_A_DAY, WORKING, reach,
 };
 
 /// The days of a month that is yet to come.
@@ -99,6 +99,9 @@ impl Cell {
             }
             // Everybody is somewhere in every hour, and mostly at home.
             View::Present => there(0.7, 0.2),
+            view if view.has_domestic_journeys() => {
+                self.going_there * reach(JOURNEYS_A_DAY * self.days * rows.elsewhere)
+            }
             view if view.is_of_journeys() => FOREIGN_SIMS * self.going_there * rows.elsewhere,
             _ => staying(),
         };

@@ -25,6 +25,9 @@ pub const PLACES_WITH_JOBS: f64 = 1.0 / 3.0;
 /// The hours of a stay away from home.
 pub const HOURS_AWAY: f64 = 3.0;
 
+/// Days out, or nights away, for each person and day.
+pub const JOURNEYS_A_DAY: f64 = 0.03;
+
 /// Foreign SIMs for each customer.
 pub const FOREIGN_SIMS: f64 = 0.05;
 

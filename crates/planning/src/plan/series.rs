@@ -6,9 +6,9 @@
 use std::collections::BTreeSet;
 
 use privacy::CellLimit;
+use publication::Period;
 use publication::dimension::dayparts::Dayparts;
 use publication::dimension::{Dimension, bands};
-use publication::{Period, View};
 
 use super::{Family, PrivatePlan};
 
@@ -60,7 +60,7 @@ impl PrivatePlan {
                 && table.weights.is_none()
                 && !table.has_amounts()
         };
-        self.view == View::Present && !self.is_question() && self.families.iter().all(is_dated)
+        self.view.is_of_instants() && !self.is_question() && self.families.iter().all(is_dated)
     }
 
     /// A test of whether a cell of a table by these dimensions lies on one of some days of the month, from 1.

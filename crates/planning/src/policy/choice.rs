@@ -37,6 +37,12 @@ pub(super) fn replace(path: &Path, text: &str) -> Result<()> {
     written.map_err(|cause| io_error("write", path, &cause))
 }
 
+fn parsed(text: &str, path: &Path) -> Result<DocumentMut> {
+    text.parse().map_err(|cause: toml_edit::TomlError| {
+        Error::policy(Code::P06, cause.message()).at(path.display())
+    })
+}
+
 impl Policy {
     /// The policy of `folder` with a product, or with another importance of it.
     ///
@@ -90,6 +96,32 @@ impl Policy {
         Ok(drafted)
     }
 
+    /// The policy of `folder` with a product that is confined to these districts; its file is otherwise left as it is.
+    ///
+    /// # Errors
+    /// `P03` for an unknown product, and for one that cannot be confined; as [`Self::read`].
+    #[doc(hidden)]
+    pub fn with_places(&self, folder: &Path, name: &str, places: &[String]) -> Result<Draft> {
+        let (product, mut main) = (product::named(name)?, self.document(folder)?);
+        let listed = main.get("products").and_then(|products| products.get(name)?.as_str());
+        let file = listed.map_or_else(|| format!("{name}.toml"), str::to_owned);
+        let path = folder.join(&file);
+        let text = match fs::read_to_string(&path) {
+            Err(cause) if cause.kind() == std::io::ErrorKind::NotFound => {
+                product.catalogue.to_owned()
+            }
+            text => text.map_err(|cause| io_error("read", &path, &cause))?,
+        };
+        let mut document = parsed(&text, &path)?;
+        document["places"] = value(places.iter().collect::<toml_edit::Array>());
+        main["products"][name] = value(&file);
+        let texts = [(file, document), (MAIN.to_owned(), main)];
+        self.draft(
+            folder,
+            texts.map(|(name, text)| PolicyText { name, text: text.to_string() }).into(),
+        )
+    }
+
     /// The policy of `folder` without a product, whose file stays.
     ///
     /// # Errors
@@ -103,9 +135,7 @@ impl Policy {
 
     pub(super) fn document(&self, folder: &Path) -> Result<DocumentMut> {
         let text = self.files.first().map_or("", |it| it.text.as_str());
-        text.parse().map_err(|cause: toml_edit::TomlError| {
-            Error::policy(Code::P06, cause.message()).at(folder.join(MAIN).display())
-        })
+        parsed(text, &folder.join(MAIN))
     }
 
     pub(super) fn draft(&self, folder: &Path, files: Vec<PolicyText>) -> Result<Draft> {

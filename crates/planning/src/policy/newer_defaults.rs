@@ -6,6 +6,7 @@ use error::Result;
 use serde::Serialize;
 use toml_edit::{DocumentMut, Item, Table, Value};
 
+use super::claim::Importance;
 use super::names::with_names_of;
 use super::{Draft, Policy, PolicyText};
 use crate::product::{self, Product};
@@ -32,10 +33,7 @@ impl Policy {
             };
             Some(Lacking { product: product.name, tables })
         };
-        product::all()
-            .filter(|product| product.view.earlier_months() == 0)
-            .filter_map(lacking)
-            .collect()
+        product::all().filter(|product| product.is_default()).filter_map(lacking).collect()
     }
 
     /// The policy of `folder` with what it lacks of a product.
@@ -46,8 +44,22 @@ impl Policy {
     pub fn completed(&self, folder: &Path, name: &str) -> Result<Draft> {
         match self.with_default_families(folder, product::named(name)?) {
             Some((_, draft)) => Ok(draft),
-            None => self.with(folder, name, None),
+            None => self.with(folder, name, self.importance_of_new(folder, name)),
         }
+    }
+
+    /// The importance that a new folder gives a product, unless this folder has a file or an importance of its own for it.
+    fn importance_of_new(&self, folder: &Path, name: &str) -> Option<Importance> {
+        let stated = |main: DocumentMut| {
+            let number = main.get("importance")?.get(name)?;
+            number
+                .as_float()
+                .or(number.as_integer().and_then(|whole| i32::try_from(whole).ok()).map(f64::from))
+        };
+        let is_known = folder.join(format!("{name}.toml")).exists()
+            || self.document(folder).ok().and_then(stated).is_some();
+        let default = stated(product::CATALOGUE_POLICY.parse().ok()?).filter(|_| !is_known)?;
+        default.try_into().ok()
     }
 
     /// The tables of the default families of which a listed product has none, and the policy with them. A family that does not

@@ -31,6 +31,10 @@ pub(super) fn limited(mut plan: PrivatePlan, days: [u32; 2]) -> PrivatePlan {
             sum.most = match (plan.view, sum.measure) {
                 (View::Present, _) => Some(always_there),
                 (View::Routine, _) => Some(HEAVY_WEIGHT),
+                // Whoever goes to one place more often than this has a routine there, and makes no journey.
+                (view, Measure::Rows) if view.has_domestic_journeys() && !is_by(Dimension::Day) => {
+                    Some(HEAVY_WEIGHT)
+                }
                 _ if !of_non_residents => sum.most,
                 _ if is_by(Dimension::Dwell) => Some(always_there + 4 * HEAVY_WEIGHT),
                 // Few non-residents come on more days than a worker.

@@ -1,6 +1,6 @@
 //! What the policy of a product of place may say beyond that of others: lists of districts, pairs and dated series.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::sync::Arc;
 
@@ -14,7 +14,7 @@ use super::{PolicyText, ProductPolicy};
 use crate::plan::Family;
 use error::{Error, Result, choices};
 
-/// 50: the most districts that are paired with each other, since their cells grow by the square.
+/// 50: the most districts that are paired with each other or with all places, since pairs make many cells.
 const PAIRED_MAX: usize = 50;
 
 /// ρ 0.0056, in billionths: noise has a standard deviation of 50 where a person has one cell on each of 28 days.
@@ -50,10 +50,12 @@ impl ProductPolicy {
         })
     }
 
-    /// The most that a table may cost, in billionths, in a series whose segments add up to another table: its noise then protects a hidden segment.
+    /// The most that a table may cost, in billionths, in a series whose segments or places add up to another table: its noise then
+    /// protects a hidden part.
     pub(super) fn series_rho_max(&self) -> Option<u64> {
         let has_segments = self.families.iter().any(|it| it.rows.contains(&Dimension::Segment));
-        (self.product.is_series() && has_segments && self.families.len() > 1)
+        let has_parts = has_segments || self.product.view.is_of_nights_away();
+        (self.product.is_series() && has_parts && self.families.len() > 1)
             .then_some(SERIES_NANO_MAX)
     }
 
@@ -64,7 +66,10 @@ impl ProductPolicy {
         };
         let by = |wanted| self.families.iter().filter(move |it| it.rows.contains(&wanted)).count();
         let others = self.families.iter().filter(|it| !it.rows.contains(&Dimension::PresentIn));
-        if let Some(table) = others.flat_map(|it| &it.marginals).next()
+        let lists_homes = self.product.view.is_of_nights_away();
+        if lists_homes {
+            self.check_listed_homes(path)?;
+        } else if let Some(table) = others.flat_map(|it| &it.marginals).next()
             && !self.places.is_empty()
         {
             let what = format!("places is set, but table `{}` is not by district", table.name);
@@ -96,8 +101,8 @@ impl ProductPolicy {
         };
         if self.series_rho_max().is_some_and(is_sharp) {
             return wrong(
-                "a hidden segment of a series could be computed from its total with noise of under 50 people",
-                "beside a family by segment, rho of at most 0.0056 for each table",
+                "a hidden part of a series could be computed from its total with noise of under 50 people",
+                "beside a family by segment or by refuge, rho of at most 0.0056 for each table",
             );
         }
         let mut tables = self.families.iter().flat_map(|it| &it.marginals);
@@ -136,13 +141,38 @@ impl ProductPolicy {
                 "in activity, at most one family for each of calls_rho, texts_rho and megabytes_rho, with one table that has it",
             );
         }
-        let is_plain = |family: &Family| matches!(&family.marginals[..], [it] if it.rows && it.by.is_empty() && it.sums.is_empty());
+        let is_plain = |family: &Family| matches!(&family.marginals[..], [it] if it.rows && (lists_homes || it.by.is_empty()) && it.sums.is_empty());
         let needs_plain = self.product.is_series() || self.product.view == View::Pair;
         if needs_plain && !self.families.iter().all(is_plain) {
             let what = format!("a family of {} has more than its people", self.product.name);
             return wrong(&what, "one table in each family, with a name and rho alone");
         }
         Ok(())
+    }
+
+    /// Refuses a series of nights away that is not by the homes of a list.
+    fn check_listed_homes(&self, path: &Path) -> Result<()> {
+        let name = self.product.name;
+        if !(1..=PAIRED_MAX).contains(&self.places.len()) {
+            return Err(Error::policy(
+                Code::P03,
+                format!("{name} lists {} places", self.places.len()),
+            )
+            .at(format!("{}: places", path.display()))
+            .allowed(format!("1 to {PAIRED_MAX} districts, whose residents it counts"))
+            .remedy(format!(
+                "list them in that line, or with `quorate policy add {name} --place CODE`"
+            )));
+        }
+        let mut tables = self.families.iter().flat_map(|family| &family.marginals);
+        tables.find(|table| table.by != [Dimension::District]).map_or(Ok(()), |table| {
+            Err(Error::policy(
+                Code::P03,
+                format!("table `{}` is not by the listed homes", table.name),
+            )
+            .at(path.display())
+            .allowed("by = [\"district\"] in each table"))
+        })
     }
 
     /// Refuses a listed place that is no district within the coverage.
@@ -178,8 +208,21 @@ impl ProductPolicy {
             shared_codes(land, if self.product.is_series() { &none } else { sites }, coverage);
         let is_dated = self.families.iter().any(|it| it.rows.contains(&Dimension::Day));
         let codes = if is_dated { codes.with_days(period) } else { codes };
+        let codes = if self.product.view.has_domestic_journeys() {
+            // Visitors come from afar. Without this label, those from beyond the coverage would be in no table.
+            let homes = self.families.iter().flat_map(|family| &family.marginals);
+            let homes = homes.flat_map(|table| &table.by).copied().filter(|key| key.is_home());
+            homes.collect::<BTreeSet<_>>().into_iter().fold(codes, Codes::with_unknown_place)
+        } else {
+            codes
+        };
         let codes = if self.places.is_empty() {
             codes
+        } else if self.product.view.is_of_nights_away() {
+            // With the nights beyond the coverage, the places of a night add up to its total.
+            [Dimension::PresentIn, Dimension::PresentLad]
+                .into_iter()
+                .fold(codes.confined(Dimension::District, &self.places), Codes::with_unknown_place)
         } else {
             codes
                 .confined(Dimension::PresentIn, &self.places)

@@ -13,6 +13,7 @@ use estimator::{
 };
 use jiff::civil::Date;
 use publication::dimension::Dimension;
+use publication::product::Rows;
 use publication::{Manifest, Period};
 use reference::Level;
 
@@ -127,6 +128,7 @@ impl<'page> Cut<'page> {
             measure if *measure == REACH => ("reach", "measure"),
             measure if *measure == VISITORS => ("rows", "non_residents"),
             measure if *measure == COMMUTERS => ("rows", "commuters"),
+            measure if release.properties().rows == Rows::Journeys => (measure.name, "journeys"),
             _ => (answer.column, shown::words(&release.product)),
         };
         let by = answer.by.first().copied();

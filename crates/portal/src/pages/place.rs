@@ -5,6 +5,7 @@ mod everybody;
 mod footfall;
 mod peers;
 mod profile;
+mod tourism;
 mod visitors;
 mod week;
 
@@ -63,11 +64,10 @@ fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
         view => view == "visitors",
     };
     let view = |of_visitors| {
-        if of_visitors {
-            visitors::describe(shelf, &subjects, zone)
-        } else {
-            everybody::describe(shelf, &subjects, zone)
-        }
+        let describe = if of_visitors { visitors::describe } else { everybody::describe };
+        let mut brief = describe(shelf, &subjects, zone)?;
+        brief.panels.extend(tourism::panels(shelf, &subjects)?);
+        Ok::<_, error::Error>(brief)
     };
     let mut brief = view(leads_with_visitors)?;
     // The address of a table need not name its view.

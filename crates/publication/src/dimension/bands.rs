@@ -122,6 +122,15 @@ pub const ACTIVITIES: [&str; 3] = ["home", "work", "other"];
 /// The kinds of journeys, in code-list order.
 pub const JOURNEYS: [&str; 2] = ["excursion", "overnight"];
 
+/// Lengths of overnight journeys, by nights: the classes of Regulation (EU) 692/2011, with single nights apart.
+pub const LENGTHS_OF_STAY: Bands = Bands(&[
+    ("1 night", 1),
+    ("2-3 nights", 2),
+    ("4-7 nights", 4),
+    ("8-14 nights", 8),
+    ("15 nights or more", 15),
+]);
+
 /// How far a night home agrees with the home of the customer record, in code-list order; the first that is true counts.
 pub const AGREEMENTS: [&str; 6] =
     ["no night home", "no address", "same sector", "same district", "same authority", "elsewhere"];

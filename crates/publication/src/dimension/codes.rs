@@ -191,7 +191,7 @@ impl Codes {
     /// gender is not known is X. Nor has the place of a stay, and people who only pass are no segment of stays.
     #[must_use]
     pub fn for_questions(mut self, period: Period) -> Self {
-        let places = if self.firsts.is_empty() { 1 << 16 } else { SECTORS_MAX + 1 };
+        let places = self.stored_places();
         let mut made: Vec<(CodeList, CodeList)> = Vec::new();
         for dimension in Dimension::ALL {
             // As many values as the vault's columns can hold.
@@ -208,6 +208,21 @@ impl Codes {
         }
         self.confined(Dimension::Segment, &bands::STAYERS.map(str::to_owned).into())
             .with_days(period)
+    }
+
+    /// How many numbers of places the vault's columns can hold.
+    fn stored_places(&self) -> usize {
+        if self.firsts.is_empty() { 1 << 16 } else { SECTORS_MAX + 1 }
+    }
+
+    /// The same lists, one of places with a last label [`super::UNKNOWN`] for all that it lacked.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_unknown_place(mut self, dimension: Dimension) -> Self {
+        let places = self.stored_places();
+        let list = self.list_mut(dimension);
+        *list = std::mem::take(list).with_unknown(places);
+        self
     }
 
     /// The same lists, one of them with these labels alone.

@@ -3,7 +3,7 @@
 mod of_release;
 
 use super::{ErrorModel, Term};
-use crate::dimension::bands::{DWELL, STAYERS};
+use crate::dimension::bands::{DWELL, JOURNEYS, STAYERS};
 use crate::dimension::{ALL, Bin, Dimension, Role, dayparts};
 use crate::facts::MastCounts;
 use crate::inference::Density;
@@ -65,6 +65,8 @@ enum People {
     Mixed,
     /// None of them lives there.
     Visitors,
+    /// They stay for a night or more, and so had several chances to be seen.
+    Guests,
 }
 
 /// All that the model needs to know of a figure.
@@ -145,6 +147,7 @@ pub fn is_band(key: Dimension) -> bool {
         D::Radius,
     ]
     .contains(&key)
+        || Some(key) == D::LENGTH_OF_STAY
 }
 
 impl ReleaseErrors {
@@ -224,6 +227,10 @@ impl ReleaseErrors {
         match self.view {
             View::Present if worker || visitor => People::Visitors,
             View::Trip => People::Mixed,
+            view if view.has_domestic_journeys() => {
+                let is_day_out = labels.of(Dimension::Journey) == Some(JOURNEYS[0]);
+                if is_day_out { People::Mixed } else { People::Guests }
+            }
             View::Stay | View::ZonePresence | View::StaySite | View::Pair => {
                 let frequency = labels.of(Dimension::VisitFrequency);
                 let longest = DWELL.edges().last().map(|(label, _)| *label);
@@ -269,6 +276,7 @@ impl People {
             Self::Regulars => [1.0, 1.0],
             Self::Mixed => [1.0, with_chances(1)],
             Self::Visitors => [with_chances(2), with_chances(1)],
+            Self::Guests => [1.0, with_chances(2)],
         }
     }
 }

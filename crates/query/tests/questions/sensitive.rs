@@ -22,6 +22,9 @@ fn spot(east: f64, north: f64) -> (f64, f64) {
     (53.77 + 0.009 * north, -1.62 + 0.015 * east)
 }
 
+/// A mast in York, which is a journey away.
+const FAR_MAST: usize = 81;
+
 /// 81 masts on an untidy grid, and two clinics that have no mast within their radius.
 struct Town {
     system: &'static str,
@@ -43,6 +46,11 @@ impl Town {
         let nearest =
             (0..81).min_by_key(|it| point(masts[*it]).distance_m(point(clinics[0])).to_bits());
         Self { system, seed, serving: [nearest.unwrap(), 80], masts, clinics }
+    }
+
+    /// A mast beyond the bounds of hexagons is invalid, and within them nobody is far from home.
+    fn has_journeys(&self) -> bool {
+        self.system != "h3"
     }
 
     fn set_up(&self, world: &World) {
@@ -84,6 +92,8 @@ impl Town {
         );
         let cells =
             self.masts.iter().enumerate().map(|(it, (lat, lon))| format!("c{it},{lat},{lon},4G,,"));
+        let (lat, lon) = if self.has_journeys() { (53.96, -1.08) } else { spot(4.0, 4.0) };
+        let cells = cells.chain([format!("c{FAR_MAST},{lat},{lon},4G,,")]);
         world.write("cells.csv", CELLS, &cells.collect::<Vec<_>>());
         let customers = (0..40).map(|it| {
             format!("person-{it},account-{it},F,1980,,consumer,2020-01-01,,true,false,true,phone")
@@ -100,7 +110,8 @@ impl Town {
     }
 
     /// Three days. Half of the people live in the town and spend the last day at a clinic: the first if `is_full`, or
-    /// else the second. The others are at both clinics if `is_full`, or else nowhere. Numbers from 40 are foreign SIMs.
+    /// else the second. The others are at both clinics if `is_full`, or else nowhere; two of them only on the second day, since
+    /// they live far away. Numbers from 40 are foreign SIMs.
     fn load(&self, world: &World, month: &str, is_full: bool) {
         for day in 14..=16 {
             let (mut rng, mut events, mut pages) =
@@ -116,6 +127,7 @@ impl Town {
                     let mast = match (person % 2, day) {
                         (0, 16) => Some(self.serving[usize::from(!is_full)]),
                         (0, _) => Some(own[at_work]),
+                        (_, 14 | 16) if [37, 39].contains(&person) => Some(FAR_MAST),
                         _ => is_full.then_some(self.serving[at_work]),
                     };
                     events.extend(
@@ -254,7 +266,8 @@ fn no_view_of_any_month_or_geography_shows_who_was_at_a_sensitive_place() {
             let (before, after) = MONTHS.split_at(months_before_list);
             load(before);
             if let Some(month) = before.last() {
-                let seen = differences(&worlds, month);
+                let mut seen = differences(&worlds, month);
+                seen.retain(|view, _| view != "Journey" || town.has_journeys());
                 assert!(
                     seen.len() >= 12 && seen.values().all(|it| *it),
                     "{case}: the test is blind: {seen:?}"

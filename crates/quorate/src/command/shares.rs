@@ -23,6 +23,14 @@ pub struct Add {
     /// How much it matters beside the others, from 0.1 to 100; also for a product that the policy has.
     #[arg(long, value_parser = importance)]
     importance: Option<Importance>,
+    /// Confine it to these districts, in place of any earlier list; `displacement` counts their residents.
+    #[arg(
+        long = "place",
+        value_name = "CODE",
+        value_delimiter = ',',
+        conflicts_with = "importance"
+    )]
+    places: Vec<String>,
 }
 
 /// Which product changes.
@@ -41,8 +49,13 @@ fn importance(text: &str) -> std::result::Result<Importance, &'static str> {
 
 impl Add {
     pub fn run(self, instance: &Instance, policy: &Policy, output: &Output) -> Result<()> {
-        let draft = policy.with(&instance.policy_dir(), &self.named.product, self.importance)?;
-        let what = if policy.product(&self.named.product).is_ok() { "reweighed" } else { "added" };
+        let (folder, product) = (instance.policy_dir(), &self.named.product);
+        let (draft, change) = if self.places.is_empty() {
+            (policy.with(&folder, product, self.importance)?, "reweighed")
+        } else {
+            (policy.with_places(&folder, product, &self.places)?, "confined")
+        };
+        let what = if policy.product(product).is_ok() { change } else { "added" };
         self.named.apply((instance, policy), (&draft, what), output)
     }
 }

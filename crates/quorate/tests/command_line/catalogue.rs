@@ -35,7 +35,8 @@ fn a_new_folder_releases_what_its_data_allows_each_month_and_says_what_it_leaves
         let manifests: Vec<serde_json::Value> = serde_json::from_slice(&output.stdout).unwrap();
         let released: Vec<&str> =
             manifests.iter().map(|it| it["product"].as_str().unwrap()).collect();
-        let absent = ["inbound", "migration", "activity", "zone_visitors", "zone_footfall"];
+        let absent =
+            ["inbound", "migration", "activity", "zone_visitors", "zone_footfall", "displacement"];
         let expected = planning::product::all().map(|it| it.name).filter(|it| !absent.contains(it));
         assert_eq!(released, expected.collect::<Vec<_>>(), "{notes}");
         for name in ["inbound", "activity", "zone_visitors", "zone_footfall"] {
@@ -141,4 +142,19 @@ fn a_folder_with_fixed_prices_takes_the_default_products_in_one_command() {
     world.data(&["upgrade", "--take-new", "--drop-prices"]);
     assert_eq!(lacking(), 0);
     assert_eq!(std::fs::read(world.path("data/policy/residents.toml.priced")).unwrap(), priced);
+}
+
+#[test]
+fn an_upgrade_offers_tourism_and_adds_it_only_when_asked_with_its_default_importance() {
+    let world = World::new();
+    world.json(&["init", "data", "--keys", "keys"]);
+    let policy = "data/policy/policy.toml";
+    world.edit(policy, "tourism = 3.5\n", "");
+    world.edit(policy, "tourism = \"tourism.toml\"\n", "");
+    std::fs::remove_file(world.path("data/policy/tourism.toml")).unwrap();
+    let text = || std::fs::read_to_string(world.path(policy)).unwrap();
+    assert_eq!(world.data(&["upgrade"])["news"]["products"][0]["product"], "tourism");
+    assert!(!text().contains("tourism"));
+    world.data(&["upgrade", "--take-new"]);
+    assert!(text().contains("tourism = 3.5") && text().contains("rho = \"0.05\""), "{}", text());
 }

@@ -10,6 +10,8 @@ mod network;
 mod partners;
 #[path = "place/pools.rs"]
 mod pools;
+#[path = "place/tourism.rs"]
+mod tourism;
 
 use std::collections::BTreeMap;
 use std::fmt::Write;

@@ -49,3 +49,11 @@ pub(super) const RADIUS_BY_KM: Bands = Bands(&[
 
 pub(super) const TRIPS_A_DAY: Bands =
     Bands(&[("none", 0), ("one", 1), ("two", 2), ("three or more", 3)]);
+
+pub(super) const STAY_BY_NIGHTS: Bands = Bands(&[
+    ("1 night", 1),
+    ("2-3 nights", 2),
+    ("4-7 nights", 4),
+    ("8-14 nights", 8),
+    ("15 nights or more", 15),
+]);

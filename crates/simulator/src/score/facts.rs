@@ -42,6 +42,7 @@ pub(super) fn source_of(product: &str) -> Option<Source> {
         "trips" => Customers(trips::each_trip),
         "commuting" => Customers(trips::commute),
         "mobility" => Customers(trips::routine),
+        "tourism" => Customers(journeys::within_the_land),
         "outbound" => Customers(journeys::abroad),
         "inbound" => Foreigners(journeys::from_abroad),
         "web_cross_visit" => Consenting(web::pairs),

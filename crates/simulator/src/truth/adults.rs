@@ -52,7 +52,7 @@ impl Adults {
                 }
             }
         }
-        for trip in trips {
+        for trip in trips.iter().filter(|trip| trip.is_made()) {
             if let Some((from, to)) = sector(trip.from).zip(sector(trip.to)) {
                 add(&mut self.trips, [from.lad, to.lad, trip.hour.into()], one);
             }

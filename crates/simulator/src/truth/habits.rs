@@ -72,7 +72,12 @@ impl Habits {
             *pairs.entry(pair).or_default() += 1;
         }
         *mobility
-            .entry([own.lad, u16::try_from(trips.len()).unwrap_or(u16::MAX), 0])
+            .entry([
+                own.lad,
+                u16::try_from(trips.iter().filter(|trip| trip.is_made()).count())
+                    .unwrap_or(u16::MAX),
+                0,
+            ])
             .or_default() += 1;
     }
 
@@ -124,7 +129,7 @@ impl Habits {
     pub fn ways(&mut self, basis: &Basis, home: u32, trips: &[Trip]) {
         let sector = |place: u32| basis.geography.sectors.get(usize::from(basis.sector(place)));
         let [.., lengths, passers] = &mut self.0;
-        for trip in trips {
+        for trip in trips.iter().filter(|trip| trip.is_made()) {
             let length = units(basis.land.distance_m(trip.from, trip.to));
             *lengths.entry([trip.is_commute.into(), length, 0]).or_default() += 1;
         }

@@ -65,7 +65,7 @@ impl Moves {
         if let Some(work) = work {
             *self.commutes.entry((own.lad, work.lad)).or_default() += 1;
         }
-        for trip in trips {
+        for trip in trips.iter().filter(|trip| trip.is_made()) {
             let Some((from, to)) = sector(trip.from).zip(sector(trip.to)) else { continue };
             let daypart = DAYPARTS.iter().rposition(|it| it.1 <= trip.hour).unwrap_or_default();
             *self.trips.entry((from.lad, to.lad, daypart, trip.is_commute)).or_default() += 1;

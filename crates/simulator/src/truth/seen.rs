@@ -27,7 +27,7 @@ pub(crate) struct Witness {
     person_of: Vec<Option<usize>>,
     /// For each person: districts, with the hours of both kinds of day as bits.
     presence: Vec<Vec<(u16, u64)>>,
-    /// For each person: the trips that were really made.
+    /// For each person: the trips that were really made, and the whole days away from home.
     trips: Vec<Vec<Trip>>,
     /// For each person [`Basis::words`] words: sites as bits.
     sites: Vec<u64>,

@@ -178,7 +178,7 @@ impl<'world> Maker<'world> {
             }
             let person = witness.person_of(at);
             if let Some(person) = person {
-                witness.lived(person, day, plan.trips(day.position));
+                witness.lived(person, day, plan.whereabouts(day.position));
             }
             life.events((who, customer), day, &plan, |event, hour| {
                 if let Some((person, district)) = person.zip(life.land.counted_in(event.cell)) {

@@ -10,14 +10,11 @@ use crate::lengths::{Censoring, Lengths};
 use crate::model::runs::{Pass, Run};
 use crate::model::{Context, Month};
 use crate::network::Antenna;
-use crate::numbers::{Decision, Dice, draw as choose, float};
+use crate::numbers::{Decision, Dice, GOLDEN_RATIO, draw as choose, float};
 use crate::parameters::{STAY_MINUTES_MIN, WEIGHT_MAX, WORK_MINUTES_MIN};
 
 /// The proposals among which a stay's times are drawn.
 const PROPOSALS: usize = 6;
-
-/// Multiples of this spread evenly from 0 to 1, whatever their number.
-const GOLDEN_RATIO: f32 = 0.618_034;
 
 /// A time of 15 minutes or more at one place.
 #[derive(Clone, Copy, Debug, PartialEq)]

@@ -137,7 +137,11 @@ impl Town {
             is_used: true,
         };
         let hours: Vec<u8> = (0..288_u16).map(|step| (step / 12) as u8).collect();
-        let days = (0..DAYS).map(|day| CalendarDay { is_free: day >= 5, hours: hours.clone() });
+        let days = (0..DAYS).map(|day| CalendarDay {
+            number: u8::try_from(day).unwrap(),
+            is_free: day >= 5,
+            hours: hours.clone(),
+        });
         let commuters = people * 3 / 5;
         Self {
             seed,

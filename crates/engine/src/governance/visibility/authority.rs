@@ -145,6 +145,16 @@ mod tests {
             .join(" ")
     }
 
+    publication::with_additions! {
+        #[test]
+        fn no_night_of_displacement_is_allowed() {
+            let limit = AuthorityLimit::new(Geography::built_in(), &[]);
+            for keys in planning::product::named("displacement").unwrap().rows {
+                assert!(keys.iter().any(|key| !limit.allows(*key, "any")), "{keys:?}");
+            }
+        }
+    }
+
     #[test]
     fn a_small_place_is_barred_under_any_name_and_no_difference_gives_it() {
         assert_eq!(allowed(&strips(&[11.0, 30.0]), &[]), "Z0 Z1 R F");

@@ -79,8 +79,11 @@ fn no_metric_that_a_partner_sees_changes_with_the_cells_of_other_places() {
     policy.coverage = vec!["HS".to_owned(), "ZE".to_owned()];
     let (policy, manifest) = (policy.with_unlisted().unwrap(), manifest("", &json!({})));
     let (mut random, mut compared) = (fastrand::Rng::with_seed(1), BTreeSet::new());
-    // The products of own zones have no plan without a zone.
-    for product in product::all().filter(|product| !product.name.starts_with("zone_")) {
+    // These products have no plan without a zone or a listed place.
+    let has_plan = |product: &&product::Product| {
+        !product.name.starts_with("zone_") && !product.view.is_of_nights_away()
+    };
+    for product in product::all().filter(has_plan) {
         let plan = policy.outline(product.name, "2026-10".parse().unwrap(), None).unwrap();
         let sheet = sheet(&plan, &mut random);
         let before = metrics(&plan, &sheet, &manifest).rows;

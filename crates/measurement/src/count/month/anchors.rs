@@ -82,6 +82,15 @@ impl Anchors {
         self.residence.sector.unwrap_or(self.residence.address)
     }
 
+    /// The sector by which tables group the person: that of the customer record, or else of the home.
+    pub(super) fn registered_home(&self) -> Spot {
+        if self.residence.address == Spot::NONE {
+            self.home_sector()
+        } else {
+            self.residence.address
+        }
+    }
+
     /// Whether a place of the month is the workplace.
     pub(super) fn is_work(&self, place: usize) -> bool {
         self.work.is_some_and(|work| work.workplace.place == place)

@@ -254,12 +254,6 @@ impl Ground {
         sector.or_else(|| self.network.position(mast, token)).map_or(Spot::NONE, |it| self.spot(it))
     }
 
-    /// The sector of a single sighting: [`Spot::NONE`] outside the geography, and none abroad or at a shut antenna.
-    pub(super) fn sector_of_sighting(&self, sighting: &Sighting, token: u32) -> Option<Spot> {
-        let number = self.antenna_of(sighting).filter(|number| *number != self.radio().abroad())?;
-        Some(self.sector_of(number, None, token))
-    }
-
     fn is_outside(&self, mast: u32) -> bool {
         usize::try_from(mast).is_ok_and(|mast| self.layout().is_outside.get(mast) == Some(&true))
     }
@@ -290,5 +284,5 @@ fn site(antenna: &Antenna, district: u32) -> Site {
 
 fn calendar_day(day: Day) -> CalendarDay {
     let hours = (0..day.local.steps()).map(|step| day.local.hour(step)).collect();
-    CalendarDay { is_free: day.is_free, hours }
+    CalendarDay { number: day.number, is_free: day.is_free, hours }
 }

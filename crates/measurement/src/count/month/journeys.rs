@@ -1,215 +1,138 @@
-//! Journeys across the border: those of visitors from abroad, and those of customers abroad.
+//! The rows of one person's journeys: within the country, abroad, or as a visitor from abroad. `stays::Journey` defines them.
 //!
-//! (1) A journey ends after a long silence, and with a sighting at home or outside the geography. (2) It has a night for each
-//! 04:00 within it, whether or not the phone was used then. (3) A journey without a night is an excursion if 3 hours are
-//! spent at one place, and otherwise a transit, which has no row. (4) All its nights count at its main destination.
-//! Proof: ../tally.md. Source: products §10; Eurostat multimno, tourism.
-
-use std::cmp::Reverse;
+//! All nights of a journey count at its main destination. A journey that stands for unseen ones has copies of its rows.
+//! Proof: ../tally.md. Source: products §10.
 
 use publication::dimension::{Dimension, Role};
-use reference::coin;
+use stays::{Journey, Model, Position, Sighting, Traveller};
 
-use super::{Day, Days, Ground, Spot};
-use crate::count::derived_row::DerivedRow;
-use vault::sighting::Sighting;
-use vault::stay::{DAYTIME, HOUR_STEPS, STEP_MINUTES};
+use super::anchors::Residence;
+use super::{Days, Ground, Spot};
+use crate::count::derived_row::{DerivedRow, NO_DAY, NO_LENGTH, NO_SECTOR};
 
-const DAY_STEPS: u16 = 24 * HOUR_STEPS;
+/// Zones are the numbers of local authorities, then one for all outside the geography, then the codes of countries.
+const OUTSIDE_ZONE: u32 = 1 << 16;
+const FIRST_COUNTRY_ZONE: u32 = 1 << 17;
 
-/// 04:00: the midnight of tourism statistics.
-const NIGHT_STEP: u16 = 4 * HOUR_STEPS;
-
-/// 3 hours: the shortest stay of an excursion.
-const EXCURSION_STEPS_MIN: u16 = 3 * HOUR_STEPS;
-
-/// Three days: the longest silence within a journey. Roaming is dear, and a phone abroad changes between networks.
-const SILENCE_STEPS_MAX: u16 = 3 * DAY_STEPS;
-
-/// A phone that is used in so many half-hours a day is not silent for a night and five hours of daytime: its owner slept
-/// across the border.
-const BUSY_HALF_HOURS: u32 = 12;
-const BUSY_SILENCE_STEPS_MAX: usize = 60;
-
-/// The shortest journey that has a night, of a visitor and of a customer abroad.
-const INBOUND_NIGHT_STEPS: u16 = 300 / STEP_MINUTES;
-const OUTBOUND_NIGHT_STEPS: u16 = 200 / STEP_MINUTES;
-
-/// A sighting in steps since the month began, by the clock.
-#[derive(Clone, Copy)]
-struct Span {
-    start: u16,
-    end: u16,
-    mast: u32,
-    /// Its sector or country; none if it is no part of a journey.
-    place: Option<u16>,
+/// Where a person lives, which decides what is a journey.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Origin {
+    /// In a sector of the geography. The network may have no masts there.
+    Sector { sector: Spot, is_in_sight: bool },
+    /// In the country, outside the geography.
+    Outside,
+    /// Somewhere in the country, so that only a time abroad is known to be a journey.
+    Unknown,
+    /// In another country.
+    Abroad,
 }
 
-impl Span {
-    fn new(day: Day, sighting: &Sighting, place: Option<u16>) -> Self {
-        let by_clock = |step: u16| {
-            let hour = day.local.hour(step);
-            let within = step.saturating_sub(day.local.span(hour..hour).start).min(HOUR_STEPS);
-            u16::from(day.number) * DAY_STEPS + u16::from(hour) * HOUR_STEPS + within
-        };
-        Self {
-            start: by_clock(sighting.first),
-            end: by_clock(sighting.last + 1),
-            mast: sighting.mast,
-            place,
+impl Origin {
+    /// That of a customer.
+    pub fn of(residence: &Residence, sightings: &[Sighting], ground: &Ground) -> Self {
+        let outside = ground.radio().outside();
+        match residence.sector.filter(|sector| *sector != Spot::NONE) {
+            Some(sector) => Self::Sector { sector, is_in_sight: true },
+            None if sightings.iter().any(|sighting| sighting.antenna == outside) => Self::Outside,
+            // Where masts serve the address, a phone that is never seen there does not live there.
+            None if residence.address == Spot::NONE
+                || ground.serves(residence.address.district) =>
+            {
+                Self::Unknown
+            }
+            None => Self::Sector { sector: residence.address, is_in_sight: false },
         }
     }
+}
 
-    /// Whether the next one is of the same journey.
-    fn goes_on_to(&self, next: &Self) -> bool {
-        self.place.and(next.place).is_some()
-            && next.start.saturating_sub(self.end) <= SILENCE_STEPS_MAX
-    }
+/// One person's month, as far as journeys need it.
+pub struct Itinerary<'month> {
+    pub origin: Origin,
+    pub sightings: &'month [Sighting],
+    /// The stored rows of these sightings, which name the countries.
+    pub days: Days<'month>,
+    pub token: u32,
+    pub ground: &'month Ground,
+}
 
-    /// Whether a night and much daytime lie before the next one.
-    fn sleeps_long_before(&self, next: &Self) -> bool {
-        let is_by_day = |step: &u16| {
-            u8::try_from(step % DAY_STEPS / HOUR_STEPS).is_ok_and(|hour| DAYTIME.contains(&hour))
+impl Itinerary<'_> {
+    /// Appends a packed row for each journey, and if `with_nights` one for each of its nights. The country of a visitor
+    /// from abroad is left at zero.
+    pub fn append(&self, model: &Model, with_nights: bool, rows: &mut Vec<u64>) {
+        let countries = self.countries();
+        let country = |number: usize| countries.get(number).copied().flatten();
+        let home = match self.origin {
+            Origin::Sector { sector, .. } => self.ground.sector(sector),
+            _ => None,
         };
-        nights_before(next.start) > nights_before(self.end)
-            && (self.end..next.start).filter(is_by_day).count() > BUSY_SILENCE_STEPS_MAX
-    }
-}
-
-const fn nights_before(step: u16) -> u16 {
-    (step + DAY_STEPS - NIGHT_STEP) / DAY_STEPS
-}
-
-/// The steps from the start of the first to the end of the last.
-fn length(spans: &[Span]) -> u16 {
-    spans.first().zip(spans.last()).map_or(0, |(first, last)| last.end.saturating_sub(first.start))
-}
-
-/// The nights between the first sighting of a journey and its last, if it lasts so many steps.
-fn nights(journey: &[Span], steps_min: u16) -> u16 {
-    let (start, length) = (journey[0].start, length(journey));
-    if length < steps_min { 0 } else { nights_before(start + length) - nights_before(start) }
-}
-
-/// The nights before the first sighting of a journey and after its last, as far as such days are loaded.
-///
-/// Its first and last days are silent as often as those between: with one of four silent, each end hides a quarter of a night.
-fn unseen_nights(journey: &[Span], ground: &Ground, token: u32) -> u16 {
-    let seen = journey.iter().fold(0_u64, |all, span| all | 1 << (span.start / DAY_STEPS));
-    let (first, last) = (seen.trailing_zeros(), seen.ilog2());
-    let (between, silent) =
-        ((last - first).saturating_sub(1), last - first + 1 - seen.count_ones());
-    let is_hidden = |day: &u32| {
-        ground.days.iter().any(|loaded| u32::from(loaded.number) == *day)
-            && coin(token, 1 << 27 | day)
-                .checked_rem(between.into())
-                .is_some_and(|drawn| drawn < silent.into())
-    };
-    first.checked_sub(1).into_iter().chain([last + 1]).filter(is_hidden).map(|_| 1).sum()
-}
-
-/// A person's sightings at open antennas and abroad, each with its day.
-fn with_days<'all>(
-    days: Days<'all>,
-    ground: &'all Ground,
-) -> impl Iterator<Item = (Day, &'all Sighting)> {
-    let all = ground
-        .days
-        .iter()
-        .zip(days)
-        .flat_map(|(day, sightings)| sightings.iter().map(|it| (*day, it)));
-    all.filter(|(_, sighting)| ground.antenna_of(sighting).is_some())
-}
-
-/// Whether a phone is busy on the days on which it is seen.
-fn is_busy(spans: &[Span]) -> bool {
-    let (mut days_seen, mut half_hours) = (0, 0);
-    for day in spans.chunk_by(|one, next| one.start / DAY_STEPS == next.start / DAY_STEPS) {
-        let bit = |step: u16| 1_u64 << (step % DAY_STEPS / (HOUR_STEPS / 2));
-        let used = day.iter().map(|span| {
-            (2 * bit(span.end.max(span.start + 1) - 1)).saturating_sub(bit(span.start))
+        let journeys = model.journeys(Traveller {
+            sightings: self.sightings,
+            zone_of: &|number| self.zone(number, country(number)),
+            home: home.map(|sector| Position::new(sector.lat, sector.lon)),
+            is_home_in_sight: !matches!(
+                self.origin,
+                Origin::Abroad | Origin::Sector { is_in_sight: false, .. }
+            ),
+            token: self.token,
         });
-        half_hours += used.fold(0, |all, used| all | used).count_ones();
-        days_seen += 1;
-    }
-    half_hours >= BUSY_HALF_HOURS * days_seen
-}
-
-/// Appends a packed row for each journey of a visitor, with its main sector; its country is left at zero.
-pub(super) fn inbound(
-    days: Days<'_>,
-    (ground, token): (&Ground, u32),
-    tally: &mut Vec<(u32, u32)>,
-    rows: &mut Vec<u64>,
-) {
-    let span = |(day, sighting): (Day, &Sighting)| {
-        let sector = ground.sector_of_sighting(sighting, token)?;
-        Some(Span::new(day, sighting, (sector != Spot::NONE).then_some(sector.short)))
-    };
-    let spans: Vec<Span> = with_days(days, ground).filter_map(span).collect();
-    let is_busy = is_busy(&spans);
-    let goes_on = |last: &Span, next: &Span| {
-        last.goes_on_to(next) && !(is_busy && last.sleeps_long_before(next))
-    };
-    for journey in spans.chunk_by(goes_on) {
-        let nights = nights(journey, INBOUND_NIGHT_STEPS) + unseen_nights(journey, ground, token);
-        let mut stays =
-            journey.chunk_by(|last, next| ground.network.are_near(last.mast, next.mast));
-        if nights > 0 || stays.any(|stay| length(stay) >= EXCURSION_STEPS_MIN) {
-            rows.extend(
-                main_place(journey, tally)
-                    .map(|sector| row(nights).at(Role::Present, sector).pack()),
-            );
+        for journey in journeys {
+            let row = self.row(&journey, country(journey.destination));
+            rows.extend(std::iter::repeat_n(row.pack(), journey.count));
+            // A night has the date on which it begins.
+            let evenings =
+                journey.nights.filter_map(|morning| self.ground.days.get(morning.checked_sub(1)?));
+            for evening in evenings.filter(|_| with_nights) {
+                let night = Dimension::LENGTH_OF_STAY
+                    .into_iter()
+                    .fold(row, |row, key| row.with(key, NO_LENGTH));
+                let night = night.with(Dimension::Day, evening.number).adding(1);
+                rows.extend(std::iter::repeat_n(night.pack(), journey.count));
+            }
         }
     }
-}
 
-/// Appends a packed row for each journey of a customer abroad, with its main country.
-pub(super) fn outbound(
-    days: Days<'_>,
-    ground: &Ground,
-    tally: &mut Vec<(u32, u32)>,
-    rows: &mut Vec<u64>,
-) {
-    if days.iter().copied().flatten().all(|sighting| sighting.country().is_none()) {
-        return;
+    /// The country of each sighting abroad; empty if there is none.
+    fn countries(&self) -> Vec<Option<u16>> {
+        let abroad = self.ground.radio().abroad();
+        if self.sightings.iter().all(|sighting| sighting.antenna != abroad) {
+            return Vec::new();
+        }
+        let stored = self.days.iter().copied().flatten();
+        let read = stored.filter(|sighting| self.ground.antenna_of(sighting).is_some());
+        read.map(vault::sighting::Sighting::country).collect()
     }
-    let span = |(day, sighting): (Day, &Sighting)| Span::new(day, sighting, sighting.country());
-    let spans: Vec<Span> = with_days(days, ground).map(span).collect();
-    for journey in
-        spans.chunk_by(Span::goes_on_to).filter(|journey| length(journey) >= EXCURSION_STEPS_MIN)
-    {
-        let row = row(nights(journey, OUTBOUND_NIGHT_STEPS));
-        rows.extend(
-            main_place(journey, tally).map(|country| row.with(Dimension::Mcc, country).pack()),
-        );
+
+    fn sector(&self, number: usize) -> Spot {
+        self.ground.sector_of(self.sightings[number].antenna, None, self.token)
     }
-}
 
-/// Where most of a journey's time was seen to be spent.
-fn main_place(journey: &[Span], tally: &mut Vec<(u32, u32)>) -> Option<u16> {
-    add_up(
-        tally,
-        journey
-            .iter()
-            .filter_map(|span| Some((span.place?.into(), span.end.saturating_sub(span.start)))),
-    );
-    let (place, _) = tally.iter().min_by_key(|(place, steps)| (Reverse(steps), place))?;
-    u16::try_from(*place).ok()
-}
+    /// The zone of a sighting; none where the person is at home.
+    fn zone(&self, number: usize, country: Option<u16>) -> Option<u32> {
+        if let Some(country) = country {
+            return (self.origin != Origin::Abroad)
+                .then_some(FIRST_COUNTRY_ZONE + u32::from(country));
+        }
+        let authority = |sector| self.ground.sector(sector).map(|sector| u32::from(sector.lad));
+        let there = authority(self.sector(number));
+        match self.origin {
+            Origin::Sector { sector, .. } => {
+                (there != authority(sector)).then(|| there.unwrap_or(OUTSIDE_ZONE))
+            }
+            Origin::Outside | Origin::Abroad => there,
+            Origin::Unknown => None,
+        }
+    }
 
-fn row(nights: u16) -> DerivedRow {
-    DerivedRow::default().adding(nights).with(Dimension::Journey, nights > 0)
-}
-
-/// Replaces `tally` by the sum of steps for each key, ascending.
-fn add_up(tally: &mut Vec<(u32, u32)>, steps: impl Iterator<Item = (u32, u16)>) {
-    tally.clear();
-    tally.extend(steps.map(|it| (it.0, it.1.into())));
-    tally.sort_unstable();
-    tally.dedup_by(|next, kept| {
-        let is_same = next.0 == kept.0;
-        kept.1 += if is_same { next.1 } else { 0 };
-        is_same
-    });
+    fn row(&self, journey: &Journey, country: Option<u16>) -> DerivedRow {
+        let nights = u16::try_from(journey.nights.len()).unwrap_or(u16::MAX);
+        let row = match country {
+            Some(country) => {
+                DerivedRow::default().with(Dimension::Mcc, country).at(Role::Present, NO_SECTOR)
+            }
+            None => DerivedRow::default().at(Role::Present, self.sector(journey.destination)),
+        };
+        let row =
+            row.adding(nights).with(Dimension::Journey, nights > 0).with(Dimension::Day, NO_DAY);
+        Dimension::LENGTH_OF_STAY.into_iter().fold(row, |row, key| row.banded(key, nights))
+    }
 }

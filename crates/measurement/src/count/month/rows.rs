@@ -169,9 +169,7 @@ impl Life<'_> {
     }
 
     fn address(&self) -> Option<Point> {
-        let address = self.anchors.residence.address;
-        let home = if address == Spot::NONE { self.anchors.home_sector() } else { address };
-        self.ground.sector(home).map(|it| Point::new(it.lat, it.lon))
+        self.ground.sector(self.anchors.registered_home()).map(|it| Point::new(it.lat, it.lon))
     }
 
     /// Appends a packed row for each ordered pair of places with a stay; a place is a district's part in one authority.

@@ -1,5 +1,7 @@
 //! Worked examples of months on a line of masts, 2 km apart, each with a district of its own.
 
+mod journeys;
+
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use publication::dimension::Dimension as D;
@@ -312,9 +314,13 @@ fn the_home_counts_in_the_sector_of_the_address_if_its_mast_serves_that() {
 #[test]
 fn a_mast_that_was_shut_later_changes_no_row() {
     assert!(stays_from(1, 0, &["1:00-9:00@18 10:00-11:00@99"]).is_empty());
-    for view in [View::Stay, View::Trip, View::Present, View::Routine, View::Pair] {
+    for view in View::ALL.into_iter().filter(|view| view.is_of_stays()) {
         let [with, without] = ["11:00-15:00@18", ""].map(|middle| {
-            rows(view, 0, &[&format!("0:00-9:00@0 {middle} 16:00-17:00@6 20:00-24:00@0")])
+            let days = [
+                &format!("0:00-9:00@0 {middle} 16:00-17:00@6 20:00-24:00@0"),
+                "*9:00-14:00@208 20:00-24:00@0",
+            ];
+            rows(view, 0, &days)
         });
         assert_eq!(with, without, "{view:?}");
     }
@@ -443,57 +449,6 @@ fn a_zone_has_a_row_for_each_time_in_it_and_zones_may_overlap() {
         trip((1, 19, 0), [2, sector(0)], [1, 2, 2, 0]),
     ];
     assert_eq!(rows(View::Trip), trips);
-}
-
-/// The main destination and the nights of each journey.
-fn journeys(view: View, days: &[&str]) -> Vec<(u16, u64)> {
-    let place = |row: u64| {
-        u16::try_from(part(row, if view == View::Inbound { D::PresentIn } else { D::Mcc })).unwrap()
-    };
-    let found = rows(view, 0, days);
-    assert!(
-        found.iter().all(|it| part(*it, D::Journey) == usize::from(it & 0x7ff > 0)),
-        "overnight or not"
-    );
-    found.into_iter().map(|it| (place(it), it & 0x7ff)).collect()
-}
-
-#[test]
-fn a_visitor_has_a_night_for_each_four_o_clock_in_a_journey_of_five_hours() {
-    let inbound = |days: &[&str]| journeys(View::Inbound, days);
-    let weekend = ["14:00-16:00@9 20:00-23:00@4", "7:00-23:00@4", "8:00-9:00@4 10:00-10:10@12"];
-    assert_eq!(inbound(&weekend), [(sector(4), 2)]);
-    assert_eq!(inbound(&["1:00-6:00@4"]), [(sector(4), 1)]);
-    assert_eq!(inbound(&["1:05-6:00@4"]), [(sector(4), 0)], "an excursion");
-    assert!(inbound(&["9:00-11:55@4 12:30-14:00@9"]).is_empty(), "a transit");
-    assert_eq!(inbound(&["9:00-9:10@4", "", "12:00-12:10@4"]), [(sector(4), 2)], "silent nights");
-    assert_eq!(
-        inbound(&["9:00-12:00@4", "", "", "12:05-15:05@4"]).len(),
-        2,
-        "over three days of silence"
-    );
-    assert_eq!(inbound(&["7:00-7:05@4 16:25-16:30@4"; 2]), [(sector(4), 1)], "seldom seen");
-    assert_eq!(
-        inbound(&["6:00-18:00@4", "10:00-22:00@4"]),
-        [(sector(4), 0); 2],
-        "a busy phone slept elsewhere"
-    );
-}
-
-#[test]
-fn a_journey_abroad_ends_at_home_or_after_three_silent_days() {
-    let outbound = |days: &[&str]| journeys(View::Outbound, days);
-    let tour =
-        ["0:00-8:00@0 *12:00-14:00@208", "", "*9:00-20:00@214", "*9:00-10:00@208 15:00-24:00@0"];
-    assert_eq!(outbound(&tour), [(214, 3)]);
-    assert_eq!(outbound(&["*9:00-12:00@208 20:00-24:00@0", "*9:00-11:55@208"]), [(208, 0)]);
-    assert_eq!(outbound(&["*2:00-5:20@208"]), [(208, 1)], "200 minutes");
-    assert_eq!(outbound(&["*2:00-5:15@208"]), [(208, 0)]);
-    assert_eq!(outbound(&["*9:00-12:00@208", "", "", "*12:00-15:00@208"]), [(208, 3)]);
-    assert_eq!(outbound(&["*9:00-12:00@208", "", "", "*12:05-15:05@208"]), [(208, 0), (208, 0)]);
-    assert!(
-        outbound(&[COMMUTE]).is_empty() && rows(View::Present, 0, &["*0:00-24:00@208"]).is_empty()
-    );
 }
 
 #[test]

@@ -47,10 +47,10 @@ fn cost(policy: &Policy, product: &str) -> Budget {
 }
 
 #[test]
-fn every_product_but_migration_is_monthly_and_all_fit_whatever_the_size() {
+fn every_default_product_is_monthly_and_all_fit_whatever_the_size() {
     let policy = catalogue(&[]).1.unwrap();
-    assert_eq!(policy.products.len(), product::all().count() - 1);
-    assert!(policy.product("migration").is_err());
+    assert_eq!(policy.products.len(), product::all().count() - 2);
+    assert!(["migration", "displacement"].iter().all(|name| policy.product(name).is_err()));
     assert!(policy.files[1..].iter().all(|it| !it.text.contains("rho")));
     assert!(MONTHS.into_iter().all(|it| policy.due(it).count() == policy.products.len()));
     let amounts = [policy.caps.rho, policy.reserve.rho].map(|it| it.to_string());
@@ -132,7 +132,7 @@ fn no_table_is_measured_for_two_products_whatever_the_size() {
 fn a_product_that_matters_more_gets_more_and_so_do_all_when_one_is_idle() {
     let facts = of_size(5_000_000);
     let usual = catalogue(&[]).1.unwrap();
-    let weighed = catalogue(&[("[importance]\n", "[importance]\ntrips = 10\n")]).1.unwrap();
+    let weighed = catalogue(&[("trips = 0.8", "trips = 8")]).1.unwrap();
     let idle =
         usual.allocated(october(), &Facts { idle: ["presence"].into(), ..of_size(5_000_000) });
     let [usual, weighed] = [usual, weighed].map(|it| it.allocated(october(), &facts));
@@ -141,10 +141,7 @@ fn a_product_that_matters_more_gets_more_and_so_do_all_when_one_is_idle() {
     let without = |it: &Policy| it.cost_of(10).saturating_sub(cost(it, "presence")).rho;
     assert!(without(&idle) > without(&usual));
     for wrong in ["trips = 0", "trips = nan", "trips = 101", "trip = 2"] {
-        assert!(
-            catalogue(&[("[importance]\n", &format!("[importance]\n{wrong}\n"))]).1.is_err(),
-            "{wrong}"
-        );
+        assert!(catalogue(&[("trips = 0.8", wrong)]).1.is_err(), "{wrong}");
     }
 }
 
@@ -185,9 +182,8 @@ fn noise_keeps_its_limits_even_with_all_of_a_wide_budget() {
     let (folder, policy) = catalogue(&[("rho = \"0.05\"", "rho = \"0.5\"")]);
     let mut policy = policy.unwrap();
     let kept = ["residents", "daily_presence"];
-    for name in
-        product::all().map(|it| it.name).filter(|it| !kept.contains(it) && *it != "migration")
-    {
+    let defaults = product::all().filter(|product| product.is_default());
+    for name in defaults.map(|it| it.name).filter(|it| !kept.contains(it)) {
         policy.without(folder.path(), name).unwrap().write(folder.path()).unwrap();
         policy = read(&folder).unwrap();
     }

@@ -62,8 +62,13 @@ impl ProductFile {
         path: &Path,
         product: &'static Product,
     ) -> Result<ProductPolicy> {
-        if product.view.earlier_months() > 0 {
-            let what = format!("{} is charged to earlier months, and needs prices", product.name);
+        if !product.is_default() {
+            let why = if product.view.earlier_months() > 0 {
+                "is charged to earlier months"
+            } else {
+                "cannot be forecast"
+            };
+            let what = format!("{} {why}, and needs prices", product.name);
             return Err(Error::policy(Code::P06, what)
                 .at(path.display())
                 .allowed("rho for each table, and delta for each family"));

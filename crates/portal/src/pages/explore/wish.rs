@@ -14,7 +14,7 @@ pub struct Family {
     pub measures: &'static [&'static Measure],
 }
 
-pub const FAMILIES: [Family; 6] = [
+pub const FAMILIES: [Family; 8] = [
     Family {
         name: "footfall",
         measures: &[&m::DAILY_VISITORS, &m::VISITS, &m::VISITORS, &m::VISITOR_HOURS],
@@ -31,7 +31,7 @@ pub const FAMILIES: [Family; 6] = [
             &m::ACTIVE_ON_ANY_DAY,
         ],
     },
-    Family { name: "homes", measures: &[&m::RESIDENTS] },
+    Family { name: "homes", measures: &[&m::RESIDENTS, &m::SLEEPING_ELSEWHERE, &m::MOVERS] },
     Family {
         name: "movement",
         measures: &[
@@ -43,6 +43,14 @@ pub const FAMILIES: [Family; 6] = [
             &m::TRIP_LENGTH,
             &m::TRIP_RATE,
         ],
+    },
+    Family {
+        name: "tourism",
+        measures: &[&m::OVERNIGHT_VISITORS, &m::NIGHTS, &m::NIGHTS_PER_VISITOR, &m::DAY_VISITORS],
+    },
+    Family {
+        name: "outbound",
+        measures: &[&m::TRIPS_ABROAD, &m::NIGHTS_ABROAD, &m::DAY_TRIPS_ABROAD],
     },
     Family { name: "abroad", measures: &[&m::FOREIGN_VISITORS, &m::FOREIGN_NIGHTS] },
     Family {

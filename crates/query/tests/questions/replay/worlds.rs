@@ -12,6 +12,7 @@ use ingest::own_zones::{self, Adding};
 use planning::policy::Policy;
 use planning::product;
 use publication::Period;
+use publication::dimension::Dimension;
 use reference::{Shape, SiteList};
 use simulator::{Format, World};
 use tempfile::TempDir;
@@ -24,6 +25,8 @@ use vault::{Snapshot, Vault};
 const DAYS: u16 = 4;
 /// The first minute of the month in London, in milliseconds since 1970.
 const START_MS: usize = 1_790_809_200_000;
+
+const FAR_CELL: &str = "far";
 
 /// A simulated operator with two extreme people, and its neighbours.
 pub struct Worlds {
@@ -46,12 +49,14 @@ pub static WORLDS: LazyLock<Worlds> = LazyLock::new(|| {
         events_per_day,
         ..World::default()
     };
-    let areas =
+    let mut areas =
         simulator::simulate(&world, &folder.path().join("operator"), &|_| ()).unwrap().areas;
+    areas.push("HX".to_owned());
     let period = Period::of(world.first_day);
     let raw = folder.path().join("operator/raw");
     crowd(&raw.join("customers.csv"), &[4]);
     crowd(&raw.join("cells.csv"), &[1, 2]);
+    add_far_cell(&raw.join("cells.csv"));
     let load = |name: &str| {
         let mut instance = Instance::init(&folder.path().join(name)).unwrap();
         // With the same keys, everybody else has the same pseudonym in both.
@@ -146,6 +151,13 @@ fn crowd(path: &Path, columns: &[usize]) {
     fs::write(path, rows.iter().map(|it| it.join(",") + "\n").collect::<String>()).unwrap();
 }
 
+/// Adds a cell in Halifax, which is a journey away from Bolton.
+fn add_far_cell(path: &Path) {
+    let text = fs::read_to_string(path).unwrap();
+    let rest = text.lines().nth(1).unwrap().splitn(4, ',').last().unwrap();
+    fs::write(path, format!("{text}{FAR_CELL},53.72,-1.86,{rest}\n")).unwrap();
+}
+
 /// The policy with one product alone, after a change to its file.
 pub fn policy_of(product: &str, change: impl Fn(String) -> String) -> Policy {
     let folder = TempDir::new().unwrap();
@@ -157,7 +169,13 @@ pub fn policy_of(product: &str, change: impl Fn(String) -> String) -> Policy {
         format!("{head}\n[products]\n{product} = {file:?}\n"),
     )
     .unwrap();
-    fs::write(folder.path().join(&file), change(read(&file))).unwrap();
+    // `displacement` has no tables without places.
+    let homes = WORLDS.policy.outline("residents", WORLDS.whole.period, None).unwrap().codes;
+    let districts: Vec<_> = homes.list(Dimension::District).labels().iter().take(50).collect();
+    let text = read(&file);
+    let listed = text.replace("places = []", &format!("places = {districts:?}"));
+    let text = if product == "displacement" { listed } else { text };
+    fs::write(folder.path().join(&file), change(text)).unwrap();
     Policy::read_folder(folder.path(), &WORLDS.whole.geography).unwrap()
 }
 
@@ -175,7 +193,8 @@ fn add_extreme_person(raw: &Path, name: &str, moves: usize) {
     let append = |name: &str, rows: &str| fs::write(raw.join(name), read(name) + rows).unwrap();
     let (customers, cells) = (read("customers.csv"), read("cells.csv"));
     let home = customers.lines().nth(1).unwrap().split(',').nth(4).unwrap();
-    let masts: Vec<&str> = cells.lines().skip(1).filter_map(|it| it.split(',').next()).collect();
+    let masts = cells.lines().skip(1).filter_map(|it| it.split(',').next());
+    let masts: Vec<&str> = masts.filter(|cell| *cell != FAR_CELL).collect();
     let sites = &SiteList::built_in().sites;
     let ids = [1, 2].map(|it| format!("001019999999{moves}0{it}"));
     for id in &ids {
@@ -190,8 +209,12 @@ fn add_extreme_person(raw: &Path, name: &str, moves: usize) {
             let (id, time) = (&ids[step % 2], START_MS + step * 600_000);
             let mast =
                 masts[if step % 144 < 36 { 0 } else { moves * (step / 4) * 7 % masts.len() }];
-            // The one who moves spends the first night abroad.
-            let (cell, country) = if moves == 1 && step < 36 { ("", 208) } else { (mast, 1) };
+            // The one who moves has a day out, and spends the second night abroad.
+            let (cell, country) = match (moves, step) {
+                (1, 72..102) => (FAR_CELL, 1),
+                (1, 144..180) => ("", 208),
+                _ => (mast, 1),
+            };
             let kind = ["call_mt", "sms_mo", "data_start"][step % 3];
             writeln!(events, "{id},{time},{kind},{cell},60,900000000,{country},1").unwrap();
             let site = &sites[step % if moves == 0 { 3 } else { sites.len() }].domain;

@@ -124,7 +124,7 @@ pub fn drop_prices(instance: &Instance) -> Result<()> {
     let priced = Policy::read(instance)?
         .products
         .into_iter()
-        .filter(|listed| !listed.is_allocated() && listed.product.view.earlier_months() == 0);
+        .filter(|listed| !listed.is_allocated() && listed.product.is_default());
     let mut replaced = Vec::new();
     for listed in priced {
         let path = instance.policy_dir().join(format!("{}.toml", listed.product.name));

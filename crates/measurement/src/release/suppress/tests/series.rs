@@ -59,3 +59,32 @@ fn a_small_segment_is_never_the_only_hidden_part_of_a_total() {
         }
     }
 }
+
+publication::with_additions! {
+    #[test]
+    fn a_small_refuge_is_never_the_only_hidden_part_of_the_displaced() {
+        let folder = tempfile::tempdir().unwrap();
+        planning::product::write_templates(folder.path()).unwrap();
+        std::fs::write(folder.path().join("policy.toml"), "floor = 50\ndpia = 'a'\ncaps = { rho = '0.05', delta = '1e-10' }\n\
+            reserve = { rho = '0.001', delta = '1e-12' }\n[products]\n").unwrap();
+        let policy = planning::policy::Policy::read_folder(folder.path(), Geography::built_in()).unwrap();
+        let policy = policy.with_places(folder.path(), "displacement", &["M1".to_owned()]).unwrap().policy;
+        // The smallest refuge with a crowd is hidden too, since the rest might otherwise be a handful.
+        for (few, refuges) in [(10, 0), (1_500, 1)] {
+            let plan = policy.outline("displacement", "2026-10".parse().unwrap(), None).unwrap();
+            let counts = plan.marginals().map(|(family, table)| {
+                let people = |cell| match plan.labels(&PrivatePlan::dimensions(family, table), cell)[0] {
+                    "E08000035" => 4_000,
+                    publication::dimension::UNKNOWN => few,
+                    "2026-10-02" => 4_000 + few,
+                    _ => 0,
+                };
+                (0..plan.cells(family, table)).map(people).collect()
+            });
+            let sealed = Sealed::of(counts.collect());
+            let days = (serde_json::from_str("\"c1\"").unwrap(), &[2].into());
+            let release = drawn_on(plan, sealed, days, &mut SeededEntropy::new(1)).unwrap();
+            assert_eq!([0, 1].map(|table| release.tables[table].cells.len()), [1, refuges], "{few} elsewhere");
+        }
+    }
+}
