@@ -99,10 +99,10 @@ pub(super) fn of(
             "write its _SUCCESS again when the files are complete",
         ));
     }
-    all.extend(of_doubtful_days(vault, journal));
+    let today = run.instance.zone().to_datetime(status.at).date();
+    all.extend(of_doubtful_days(vault, journal, today));
     all.extend(of_further_files(vault, journal));
     all.extend(of_outdated_days(vault));
-    let today = run.instance.zone().to_datetime(status.at).date();
     let doubtful: BTreeSet<Date> = vault
         .days_left_out()
         .filter(|left| matches!(left.why, WhyLeftOut::Doubtful(_)))
@@ -184,10 +184,10 @@ fn of_mass_changes(vault: &Vault, today: Date) -> Vec<Waiting> {
     all
 }
 
-/// A matter for each run of days with one kind of doubt, with a command for each choice.
-fn of_doubtful_days(vault: &Vault, journal: &Journal) -> Vec<Waiting> {
+/// A matter for each run of days with one kind of doubt, with a command for each choice. Today is not over, so it needs none.
+fn of_doubtful_days(vault: &Vault, journal: &Journal, today: Date) -> Vec<Waiting> {
     let doubtful = vault.days_left_out().filter_map(|left| match left.why {
-        WhyLeftOut::Doubtful(doubt) => Some((left, doubt)),
+        WhyLeftOut::Doubtful(doubt) if left.day != today => Some((left, doubt)),
         _ => None,
     });
     let doubtful: Vec<_> = doubtful.collect();
@@ -206,7 +206,7 @@ fn of_doubtful_days(vault: &Vault, journal: &Journal) -> Vec<Waiting> {
             Doubt::AbsentParts(_) => "deliver these files, in any folder".to_owned(),
             _ => format!("with the whole files: `quorate ingest --replace {days} SOURCE{}`", list.concat()),
         };
-        let is_markable = class == "events" && matches!(doubt, Doubt::Places(_));
+        let is_markable = class == "events" && matches!(doubt, Doubt::Places(_) | Doubt::AbsentParts(_));
         let mark = if is_markable { format!("; to count it with the outage that your fault records show: `quorate days mark {days} --places DISTRICTS --hours FROM..TO`") } else { String::new() };
         Who::Engineer.has(
             format!("{class}: {day} waits for a decision: it {doubt}{later}"),

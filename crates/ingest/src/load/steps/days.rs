@@ -26,6 +26,7 @@ use crate::sources::discovery::SourceFile;
 use crate::sources::load_options::{Progress, Purpose};
 use crate::sources::months::dates_of_files;
 use crate::store::name_dates::dates;
+use crate::store::name_parts::PartName;
 use vault::manifest::{Further, TableRecord};
 use vault::table::row_count;
 use vault::visit::NO_HOUR;
@@ -401,6 +402,8 @@ impl Load<'_> {
         let remedy = if tally.without_zone > 0 {
             "set the time zone in the mapping, e.g. zone = \"local\": the times have none, and were read as UTC"
                 .to_owned()
+        } else if PartName::has_interval(&file.label) {
+            "if the files are named in UTC, add cut = \"UTC\" to their mapping".to_owned()
         } else {
             format!("state the days of the rows, e.g. --days {first}")
         };

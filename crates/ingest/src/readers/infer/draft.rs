@@ -563,7 +563,7 @@ const DECIMAL_COMMA: &str = "decimal = \",\"";
 
 /// What is proposed where instants name no zone.
 const ZONE: &str = "zone = \"local\"   # the timestamps have no time zone; \"local\" is the one in quorate.toml; \
-    set \"UTC\" if they are in UTC";
+    set \"UTC\" if they are in UTC, and then add cut = \"UTC\" if the files' names are too";
 
 /// What is asked where a date can be read in two ways.
 fn ask_for_order(column: &str) -> String {

@@ -146,6 +146,31 @@ fn probes_with_a_folder_each_give_no_warning_and_a_late_hour_needs_no_new_marker
 }
 
 #[test]
+fn the_first_hours_of_today_raise_no_doubt_and_are_no_correction_tomorrow() {
+    let ((_root, site), sound) = (new("delivers = \"daily\""), sound());
+    for day in &DAYS[..3] {
+        let is_there = |record: &Record| {
+            let comes_early = record.second < 3 * 3_600 && record.day != DAYS[0];
+            let folder = if comes_early { record.day.yesterday().unwrap() } else { record.day };
+            folder == *day && record.day <= SPOILED
+        };
+        site.exports_by_hour(&sound, *day, is_there);
+        let report = site.night_after(*day);
+        let mut notes = report.steps.iter().flat_map(|step| &step.notes);
+        let is_false = |note: &String| {
+            vault::day_checks::Doubt::is_warning(note)
+                || *day == SPOILED && note.contains("stored rows")
+        };
+        assert!(
+            report.exit_code == 0 && !notes.any(is_false),
+            "{day}: {:?} {:?}",
+            report.steps,
+            report.status.as_ref().map(|status| &status.waiting)
+        );
+    }
+}
+
+#[test]
 fn a_file_that_lacks_its_checksum_is_refused() {
     let (_root, site) = new("");
     site.exports_by_hour(&sound(), DAYS[0], |record| record.day == DAYS[0]);
