@@ -153,16 +153,15 @@ impl Reading {
     }
 
     const fn of_overnight_journeys(self) -> Self {
-        Self { slice: Some((D::Journey, JOURNEYS[1])), is_at_least_people: true, ..self }
+        Self { slice: Some((D::Journey, JOURNEYS[1])), ..self }
     }
 
     const fn of_day_trips(self) -> Self {
-        Self {
-            slice: Some((D::Journey, JOURNEYS[0])),
-            needs: &[D::Journey],
-            is_at_least_people: true,
-            ..self
-        }
+        Self { slice: Some((D::Journey, JOURNEYS[0])), needs: &[D::Journey], ..self }
+    }
+
+    const fn at_least_people(self) -> Self {
+        Self { is_at_least_people: true, ..self }
     }
 
     const fn undated(self) -> Self {
@@ -391,8 +390,8 @@ measures! {
     "Residents of the country who stay a night or more outside their usual environment, at their main destination; each trip counts."
     => Counted Counted {
         readings: &[
-            read("tourism", ROWS).of_overnight_journeys().undated(),
-            read("tourism", PEOPLE_COLUMN).of_overnight_journeys().undated(),
+            read("tourism", ROWS).of_overnight_journeys().at_least_people().undated(),
+            read("tourism", PEOPLE_COLUMN).of_overnight_journeys().at_least_people().undated(),
         ],
         parts: PARTS_OF_OVERNIGHT_JOURNEYS,
         ..ADDED
@@ -418,7 +417,7 @@ measures! {
     DAY_VISITORS "day_visitors", Count, DESTINATIONS,
     "Residents of the country who spend three hours or more, and no night, outside their usual environment; each day out counts."
     => Counted Counted {
-        readings: &[read("tourism", ROWS).of_day_trips(), read("tourism", PEOPLE_COLUMN).of_day_trips()],
+        readings: &[read("tourism", ROWS).of_day_trips().at_least_people(), read("tourism", PEOPLE_COLUMN).of_day_trips().at_least_people()],
         parts: PARTS_OF_JOURNEYS,
         ..ADDED
     };
@@ -426,7 +425,7 @@ measures! {
     TRIPS_ABROAD "trips_abroad", Count, &[],
     "Trips abroad with a night or more, by the country of their main destination."
     => Counted Counted {
-        readings: &[read("outbound", ROWS).of_overnight_journeys(), read("outbound", PEOPLE_COLUMN).of_overnight_journeys()],
+        readings: &[read("outbound", ROWS).of_overnight_journeys().at_least_people(), read("outbound", PEOPLE_COLUMN).of_overnight_journeys().at_least_people()],
         parts: &[D::Mcc],
         ..ADDED
     };
@@ -443,13 +442,13 @@ measures! {
     DAY_TRIPS_ABROAD "day_trips_abroad", Count, &[],
     "Visits to another country of three hours or more, without a night."
     => Counted Counted {
-        readings: &[read("outbound", ROWS).of_day_trips(), read("outbound", PEOPLE_COLUMN).of_day_trips()],
+        readings: &[read("outbound", ROWS).of_day_trips().at_least_people(), read("outbound", PEOPLE_COLUMN).of_day_trips().at_least_people()],
         parts: &[D::Mcc],
         ..ADDED
     };
 
     SLEEPING_ELSEWHERE "sleeping_elsewhere", Count, &[D::District],
-    "Residents of a district who are outside it at 03:00 of a date, or of an average date."
+    "Residents of a district who are outside it at 03:00 of a date, or of an average date; there are more than these."
     => Counted Counted {
         readings: &[read("displacement", PEOPLE_COLUMN)],
         parts: &[D::District, D::PresentLad, D::PresentIn],

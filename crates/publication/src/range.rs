@@ -188,6 +188,7 @@ impl Allowance {
         ALL.into_iter().any(|key| bin(key).is_some_and(|label| is_mostly_missed(key, label)))
             || (self.method >= FIRST_METHOD_WITH_MODEL && is_between_errands(bin))
             || self.view == View::Migration
+            || self.view.is_of_nights_away()
             || (counts_workers && lacks_workplaces)
             || measure == Some(Measure::Observed)
             || (measure == Some(Measure::Minutes) && self.web.lacks_durations)

@@ -176,3 +176,17 @@ fn a_sum_of_adults_with_an_unserved_town_is_a_lower_bound() {
         assert!(has_upper_end("LU1", crate::Basis::Customers));
     }
 }
+
+#[test]
+fn hidden_trips_are_at_least_their_people_and_give_no_length_of_stay() {
+    let keys = [(D::PresentIn, &DISTRICTS[..]), (D::Journey, &["overnight"][..])];
+    let operator =
+        Operator::of([
+            Release::new("tourism", "2026-10", "1-14").with(&keys, &["nights"], |_| 2_000.0)
+        ]);
+    let of = |measure| operator.one(&Request::new(measure).only(D::PresentIn, ["LU1"])).figure();
+    let trips = of(&crate::measure::OVERNIGHT_VISITORS).unwrap();
+    assert!(trips.value >= 2_000.0 && trips.high.is_none(), "{trips:?}");
+    assert!(of(&crate::measure::NIGHTS).unwrap().high.is_some());
+    assert_eq!(of(&crate::measure::NIGHTS_PER_VISITOR), None);
+}

@@ -149,12 +149,12 @@ fn an_upgrade_offers_tourism_and_adds_it_only_when_asked_with_its_default_import
     let world = World::new();
     world.json(&["init", "data", "--keys", "keys"]);
     let policy = "data/policy/policy.toml";
-    world.edit(policy, "tourism = 3.5\n", "");
+    world.edit(policy, "tourism = 5\n", "");
     world.edit(policy, "tourism = \"tourism.toml\"\n", "");
     std::fs::remove_file(world.path("data/policy/tourism.toml")).unwrap();
     let text = || std::fs::read_to_string(world.path(policy)).unwrap();
     assert_eq!(world.data(&["upgrade"])["news"]["products"][0]["product"], "tourism");
     assert!(!text().contains("tourism"));
     world.data(&["upgrade", "--take-new"]);
-    assert!(text().contains("tourism = 3.5") && text().contains("rho = \"0.05\""), "{}", text());
+    assert!(text().contains("tourism = 5") && text().contains("rho = \"0.05\""), "{}", text());
 }
