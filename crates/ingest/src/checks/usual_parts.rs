@@ -100,11 +100,24 @@ impl Parts {
         // Files that were renamed are not absent.
         let unusual = present.iter().filter(|(part, _)| !usual.contains_key(part));
         let lacking = bytes(absent()).saturating_sub(bytes(unusual));
+        let lacking = lacking.saturating_sub(self.usual_lack(day, latest));
         let mut by_source = BTreeMap::<String, Vec<u16>>::new();
         for (part, _) in absent() {
             by_source.entry(part.source.clone()).or_default().extend(part.minute);
         }
         (ABSENT_ONE_IN * lacking > bytes(usual.iter())).then_some(Doubt::AbsentParts(by_source))
+    }
+
+    /// The least bytes that any of some days lacks of its neighbour's. A file without rows is not recorded, so a quiet feed
+    /// lacks other short intervals on each day.
+    fn usual_lack(&self, before: Date, days: &[Date]) -> u64 {
+        let earlier = days.iter().filter(|day| **day < before);
+        let days: Vec<&Sizes> = earlier.filter_map(|day| self.0.get(day)).collect();
+        let lacks = days.array_windows().flat_map(|[one, other]| [(one, other), (other, one)]);
+        lacks
+            .map(|(one, other)| bytes(one.iter().filter(|(part, _)| !other.contains_key(part))))
+            .min()
+            .unwrap_or(0)
     }
 
     /// The parts that most of some days have, each with its least size; none of fewer than two days. Only those `before` a
@@ -150,6 +163,25 @@ mod tests {
         let earlier = [12, 11, 10, 9].map(|day| date(2026, 11, day));
         let clocks = Clocks { of_names: TimeZone::UTC, home: TimeZone::UTC };
         parts.absent(date(2026, 11, 13), &earlier, &earlier, &clocks).map(|doubt| doubt.to_string())
+    }
+
+    #[test]
+    fn intervals_that_are_empty_by_chance_are_no_loss_and_a_lost_morning_is() {
+        let (mut rng, mut parts) = (fastrand::Rng::with_seed(1), Parts::default());
+        for (day, minute) in
+            (8..15).flat_map(|day| (0..1_440).step_by(5).map(move |minute| (day, minute)))
+        {
+            let is_lost = day == 14 && (480..720).contains(&minute);
+            if !is_lost && (minute >= 360 || rng.bool()) {
+                let part = PartName { source: "mme".to_owned(), minute: Some(minute) };
+                parts.0.entry(date(2026, 11, day)).or_default().insert(part, 1_000);
+            }
+        }
+        let clocks = Clocks { of_names: TimeZone::UTC, home: TimeZone::UTC };
+        let earlier = [12, 11, 10, 9, 8].map(|day| date(2026, 11, day));
+        let is_doubted =
+            |day| parts.absent(date(2026, 11, day), &earlier, &earlier, &clocks).is_some();
+        assert_eq!([10, 13, 14].map(is_doubted), [false, false, true]);
     }
 
     #[test]

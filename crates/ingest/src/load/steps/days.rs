@@ -403,7 +403,9 @@ impl Load<'_> {
             "set the time zone in the mapping, e.g. zone = \"local\": the times have none, and were read as UTC"
                 .to_owned()
         } else if PartName::has_interval(&file.label) {
-            "if the files are named in UTC, add cut = \"UTC\" to their mapping".to_owned()
+            format!(
+                "add cut = \"UTC\" to the mapping if files are named in UTC, or else state the days of the rows, e.g. --days {first}"
+            )
         } else {
             format!("state the days of the rows, e.g. --days {first}")
         };
