@@ -108,14 +108,16 @@ impl Parts {
         (ABSENT_ONE_IN * lacking > bytes(usual.iter())).then_some(Doubt::AbsentParts(by_source))
     }
 
-    /// The least bytes that any of some days lacks of its neighbour's. A file without rows is not recorded, so a quiet feed
-    /// lacks other short intervals on each day.
+    /// The bytes that one day lacks of the other's, in the most alike pair of neighbouring days. A file without rows is not
+    /// recorded, so a quiet feed lacks other short intervals on each day.
     fn usual_lack(&self, before: Date, days: &[Date]) -> u64 {
         let earlier = days.iter().filter(|day| **day < before);
         let days: Vec<&Sizes> = earlier.filter_map(|day| self.0.get(day)).collect();
-        let lacks = days.array_windows().flat_map(|[one, other]| [(one, other), (other, one)]);
-        lacks
-            .map(|(one, other)| bytes(one.iter().filter(|(part, _)| !other.contains_key(part))))
+        let lack = |one: &Sizes, other: &Sizes| {
+            bytes(one.iter().filter(|(part, _)| !other.contains_key(part)))
+        };
+        days.array_windows()
+            .map(|[one, other]| lack(one, other).max(lack(other, one)))
             .min()
             .unwrap_or(0)
     }
