@@ -192,7 +192,7 @@ fn find(
     );
     let mut file =
         found.ok().and_then(|mut files| files.pop()).ok_or_else(|| lost("cannot be read"))?;
-    if file.hash != origin.hash || file.mapping_digest() != recorded.mapping_digest {
+    if file.hash != origin.hash || !file.has_mapping_digest(&recorded.mapping_digest) {
         return Err(lost("or its mapping has changed"));
     }
     file.label.clone_from(&origin.label);

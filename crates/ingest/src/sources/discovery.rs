@@ -139,10 +139,18 @@ impl SourceFile {
     /// change no row of a file that was loaded.
     #[must_use]
     pub fn mapping_digest(&self) -> String {
+        self.digest_without(&["max_bad_share", "contract"])
+    }
+
+    /// Whether a recorded digest is that of its mapping. Those of data format 8 include the rule for new columns.
+    pub(crate) fn has_mapping_digest(&self, recorded: &str) -> bool {
+        recorded == self.mapping_digest() || recorded == self.digest_without(&["max_bad_share"])
+    }
+
+    fn digest_without(&self, ignored: &[&str]) -> String {
         let text = std::fs::read_to_string(&self.mapping.path).unwrap_or_default();
         let mut keys: toml::Table = text.parse().unwrap_or_default();
-        keys.remove("max_bad_share");
-        keys.remove("contract");
+        keys.retain(|key, _| !ignored.contains(&key));
         blake3::hash(keys.to_string().as_bytes()).to_hex().chars().take(16).collect()
     }
 

@@ -69,6 +69,10 @@ fn hand_over(sources: &mut DaySources, kept: DaySet, versions: &[&SourceFile]) -
         let of_same_name = versions
             .iter()
             .filter(|file| file.is_version_of(&earlier.origin.mapping, &earlier.origin.label));
+        let is_unchanged = of_same_name.clone().any(|file| {
+            file.origin().hash == earlier.origin.hash
+                && file.has_mapping_digest(&earlier.mapping_digest)
+        });
         let recorded = of_same_name.map(|file| DayFile {
             origin: file.origin(),
             mapping_digest: file.mapping_digest(),
@@ -76,10 +80,7 @@ fn hand_over(sources: &mut DaySources, kept: DaySet, versions: &[&SourceFile]) -
             days: earlier.days & kept,
         });
         let recorded: Vec<DayFile> = recorded.collect();
-        let is_unchanged = |file: &DayFile| {
-            file.origin.hash == earlier.origin.hash && file.mapping_digest == earlier.mapping_digest
-        };
-        if !recorded.is_empty() && !recorded.iter().any(is_unchanged) {
+        if !recorded.is_empty() && !is_unchanged {
             earlier.days &= !kept;
             successors.extend(recorded);
         }
