@@ -2,8 +2,8 @@
 //!
 //! Longitude first, WGS 84. Everything here is public and known before any data is read.
 
-use geo_types::{Coord, LineString, MultiPolygon, Point, Polygon};
-use reference::{District, DrawnPlace, Geography, Ring};
+use geo_types::Point;
+use reference::{District, DrawnPlace, Geography, polygons};
 use wkb::Endianness;
 use wkb::writer::{WriteOptions, write_multi_polygon, write_point};
 
@@ -54,7 +54,7 @@ pub(crate) fn wkb(geography: &Geography, level: Level, code: &str) -> Option<Vec
             write_point(&mut bytes, &Point::new(sector.lon, sector.lat), &options).ok()?;
         }
         Level::District => {
-            let outline = outline(&district(geography, code)?.outline)?;
+            let outline = polygons(&district(geography, code)?.outline)?;
             write_multi_polygon(&mut bytes, &outline, &options).ok()?;
         }
         Level::Area | Level::Region | Level::Lad => return None,
@@ -93,49 +93,6 @@ fn district<'land>(geography: &'land Geography, code: &str) -> Option<&'land Dis
     all.get(at)
 }
 
-/// Polygons of rings: each counter-clockwise ring is land, each clockwise one a hole in the
-/// smallest land around it. `None` when there is no land.
-fn outline(rings: &[Ring]) -> Option<MultiPolygon> {
-    let (mut land, holes): (Vec<_>, Vec<_>) =
-        rings.iter().map(|it| (it, Vec::new())).partition(|(it, _)| doubled_area(it) > 0.0);
-    for (hole, _) in holes {
-        let point = hole.first().copied()?;
-        let around = land.iter_mut().filter(|(it, _)| contains(it, point));
-        let smallest = around.min_by(|a, b| doubled_area(a.0).total_cmp(&doubled_area(b.0)));
-        if let Some((_, holes)) = smallest {
-            holes.push(line(hole));
-        }
-    }
-    let polygons: Vec<Polygon> =
-        land.into_iter().map(|(it, holes)| Polygon::new(line(it), holes)).collect();
-    (!polygons.is_empty()).then_some(MultiPolygon(polygons))
-}
-
-fn line(ring: &Ring) -> LineString {
-    ring.iter().map(|&(x, y)| Coord { x, y }).collect()
-}
-
-/// Twice the area; positive when counter-clockwise.
-fn doubled_area(ring: &Ring) -> f64 {
-    ring.windows(2)
-        .map(|pair| match pair {
-            [a, b] => a.0 * b.1 - b.0 * a.1,
-            _ => 0.0,
-        })
-        .sum()
-}
-
-/// Whether a ray to the east of `point` crosses the ring an odd number of times.
-fn contains(ring: &Ring, point: (f64, f64)) -> bool {
-    let crosses = |pair: &&[(f64, f64)]| match pair {
-        [a, b] if (a.1 > point.1) != (b.1 > point.1) => {
-            point.0 < a.0 + (point.1 - a.1) / (b.1 - a.1) * (b.0 - a.0)
-        }
-        _ => false,
-    };
-    ring.windows(2).filter(crosses).count() % 2 == 1
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -144,7 +101,7 @@ mod tests {
     fn every_place_of_the_pack_can_be_drawn() {
         let geography = Geography::built_in();
         for it in &geography.districts {
-            let outline = outline(&it.outline).unwrap();
+            let outline = polygons(&it.outline).unwrap();
             let rings = outline.0.iter().map(|it| 1 + it.interiors().len()).sum::<usize>();
             assert_eq!(rings, it.outline.len(), "{}", it.code);
             assert!(wkb(geography, Level::District, &it.code).is_some());
@@ -152,25 +109,6 @@ mod tests {
         assert!(
             geography.sectors.iter().all(|it| wkb(geography, Level::Sector, &it.code).is_some())
         );
-    }
-
-    #[test]
-    fn a_hole_goes_into_the_smallest_land_around_it() {
-        let square = |x: f64, size: f64, clockwise: bool| -> Ring {
-            let mut ring = vec![(x, x), (x + size, x), (x + size, x + size), (x, x + size), (x, x)];
-            if clockwise {
-                ring.reverse();
-            }
-            ring
-        };
-        // A lake with an island with a pond.
-        let rings = [square(0.0, 10.0, false), square(1.0, 8.0, true), square(3.0, 4.0, false), {
-            square(4.0, 1.0, true)
-        }];
-        let outline = outline(&rings).unwrap();
-        let holes = |at: usize| outline.0[at].interiors().len();
-        assert_eq!((outline.0.len(), holes(0), holes(1)), (2, 1, 1));
-        assert!(outline.0[1].interiors()[0].0[0].x > 3.0);
     }
 
     #[test]

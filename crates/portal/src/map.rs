@@ -3,7 +3,7 @@
 //! A larger place is drawn as the districts that lie mostly in it.
 
 pub mod base;
-pub mod ground;
+pub mod size;
 
 use std::collections::BTreeSet;
 
@@ -107,8 +107,10 @@ impl Map {
 
     /// Adds a zone as the ground of its sectors.
     pub fn add_zone(&mut self, gazetteer: &Gazetteer, zone: &OwnZone, link: Option<&str>) {
-        let rings: Vec<String> =
-            ground::of_zone(&gazetteer.geography, zone).iter().map(|it| steps(it)).collect();
+        let rings: Vec<String> = reference::ground_of(&gazetteer.geography, zone.members())
+            .iter()
+            .map(|it| steps(it))
+            .collect();
         self.zones.push(json!({ "name": zone.name, "link": link, "rings": rings }));
     }
 

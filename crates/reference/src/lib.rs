@@ -23,6 +23,8 @@ pub use calendar::{Calendar, DayKind, Week, WeekNames};
 pub use country::{Country, HolidayList, Law};
 pub use drawn::DrawnPlace;
 #[doc(hidden)]
+pub use drawn::{merged, polygons};
+#[doc(hidden)]
 pub use geography::{
     Antenna, Antennas, Beam, Margin, MastAntennas, RadioCell, SensitivePlace, Territory,
     serving_antennas, serving_masts, shut_whole_districts,
@@ -33,6 +35,8 @@ pub use geography::{
     Resolution, Ring, SECTORS_MAX, Sample, Sector, SectorShare, Shape, ShapeError, Sliver, System,
     TOWNS_ATTRIBUTION, Town, Zone, coin, paged, place_errors, ring,
 };
+#[doc(hidden)]
+pub use geography::{Ground, ground_of};
 pub use label::{for_sheet, from_sheet};
 #[doc(hidden)]
 pub use locale::{Locale, TownCentre};

@@ -22,7 +22,7 @@ use vault::instance::Instance;
 use self::request::{Request, State};
 use crate::brief::{Brief, Shelf};
 use crate::gazetteer::{Gazetteer, coordinates};
-use crate::map::{Map, ground};
+use crate::map::{Map, size};
 use crate::page::{Answer, Page, Refusal};
 use crate::visit::{Visit, Visiting, address};
 use crate::{find, source};
@@ -230,13 +230,13 @@ fn own_zone(gazetteer: &Gazetteer, zone: &Fitted) -> OwnZone {
 fn preview(gazetteer: &Gazetteer, zone: &Fitted) -> Value {
     let (mut map, counted) = (Map::of(Level::District, &[], Vec::new()), own_zone(gazetteer, zone));
     let size =
-        |rings: &[Ring]| json!({ "km2": ground::area_km2(rings), "km": ground::length_km(rings) });
+        |rings: &[Ring]| json!({ "km2": size::area_km2(rings), "km": size::length_km(rings) });
     map.add_zone(gazetteer, &counted, None);
     map.drawn.clone_from(&zone.outline);
     map.around = zone.outline.iter().flatten().next().copied();
     json!({
         "name": zone.name, "sectors": zone.sectors, "residents": zone.residents, "covered": zone.covered,
-        "drawn": size(&zone.outline), "counted": size(&ground::of_zone(&gazetteer.geography, &counted)),
+        "drawn": size(&zone.outline), "counted": size(&reference::ground_of(&gazetteer.geography, counted.members())),
         "map": map.shown(gazetteer),
     })
 }

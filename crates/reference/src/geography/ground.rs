@@ -1,73 +1,78 @@
-//! The ground that a zone's sectors cover, so that its picture and its square kilometres come from the same outlines.
+//! The ground that some sectors cover, for maps of places that have no outline of their own.
 //!
 //! A sector without an outline is the part of its district that is nearer to its point than to any other sector's, which
 //! is also how a load places masts. Source: Sutherland & Hodgman 1974, clipping by a half-plane.
 
-use std::cell::LazyCell;
+use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 
-use reference::{Geography, Level, OwnZone, Ring, Sector};
+use super::{Geography, Level, Ring, Sector};
 
-use crate::gazetteer::Point;
-
-/// Kilometres of a degree of latitude.
-const DEGREE_KM: f64 = 111.2;
+/// A longitude and a latitude.
+type Point = (f64, f64);
 
 /// Where nothing has an outline, the land ends this many degrees beyond the outermost points: about 1.5 km.
 const RIM: f64 = 0.0135;
 
-/// The rings of a zone's sectors, or of whole districts in it.
-pub fn of_zone(geography: &Geography, zone: &OwnZone) -> Vec<Ring> {
-    let members: BTreeSet<usize> = zone.members().collect();
-    let (mut rings, mut without_outline) = (Vec::new(), BTreeMap::<usize, Vec<&Sector>>::new());
-    for (at, sector) in members.iter().filter_map(|at| Some((*at, geography.sectors.get(*at)?))) {
-        match &*geography.outline(Level::Sector, at) {
-            [] => without_outline.entry(sector.district.into()).or_default().push(sector),
-            outline => rings.extend_from_slice(outline),
-        }
+/// The rings of the sectors at some positions, or of whole districts among them.
+#[doc(hidden)]
+pub fn ground_of(geography: &Geography, sectors: impl IntoIterator<Item = usize>) -> Vec<Ring> {
+    Ground::new(geography).of(sectors)
+}
+
+/// Finds the ground of many places, with the work that they share done once.
+#[doc(hidden)]
+pub struct Ground<'land> {
+    geography: &'land Geography,
+    /// The sectors of each district.
+    districts: OnceCell<Vec<Vec<usize>>>,
+    /// The points of all sectors, from the south.
+    points: OnceCell<Vec<Point>>,
+}
+
+impl<'land> Ground<'land> {
+    /// Nothing is computed yet.
+    #[must_use]
+    pub const fn new(geography: &'land Geography) -> Self {
+        Self { geography, districts: OnceCell::new(), points: OnceCell::new() }
     }
-    let districts = LazyCell::new(|| geography.members(Level::District));
-    let everywhere = LazyCell::new(|| {
-        let points = from_the_south(geography.sectors.iter());
-        ([frame(&points)], points)
-    });
-    for (district, sectors) in without_outline {
-        let (outline, all) = (geography.outline(Level::District, district), &districts[district]);
-        if !outline.is_empty() && all.len() == sectors.len() {
-            rings.extend_from_slice(&outline);
-            continue;
+
+    /// As [`ground_of`].
+    pub fn of(&self, sectors: impl IntoIterator<Item = usize>) -> Vec<Ring> {
+        let (geography, members) = (self.geography, BTreeSet::from_iter(sectors));
+        let (mut rings, mut without_outline) = (Vec::new(), BTreeMap::<usize, Vec<&Sector>>::new());
+        for (at, sector) in members.iter().filter_map(|at| Some((*at, geography.sectors.get(*at)?)))
+        {
+            match &*geography.outline(Level::Sector, at) {
+                [] => without_outline.entry(sector.district.into()).or_default().push(sector),
+                outline => rings.extend_from_slice(outline),
+            }
         }
-        let rivals = from_the_south(all.iter().map(|at| &geography.sectors[*at]));
+        for (district, sectors) in without_outline {
+            rings.extend(self.in_district(district, &sectors));
+        }
+        rings
+    }
+
+    fn in_district(&self, district: usize, sectors: &[&Sector]) -> Vec<Ring> {
+        let geography = self.geography;
+        let all = &self.districts.get_or_init(|| geography.members(Level::District))[district];
+        let outline = geography.outline(Level::District, district);
+        if !outline.is_empty() && all.len() == sectors.len() {
+            return outline.into_owned();
+        }
+        let (mut rings, rivals) =
+            (Vec::new(), from_the_south(all.iter().map(|at| &geography.sectors[*at])));
         for sector in sectors {
             let mut part = nearest_part(&outline, (sector.lon, sector.lat), &rivals);
             if part.is_empty() {
-                let (land, rivals) = &*everywhere;
-                part = nearest_part(land, (sector.lon, sector.lat), rivals);
+                let points = self.points.get_or_init(|| from_the_south(geography.sectors.iter()));
+                part = nearest_part(&[frame(points)], (sector.lon, sector.lat), points);
             }
             rings.extend(part);
         }
+        rings
     }
-    rings
-}
-
-/// Holes wind against the land around them, and so are subtracted.
-pub fn area_km2(rings: &[Ring]) -> f64 {
-    let strip = |((lon, lat), (next_lon, next_lat)): (Point, Point)| {
-        (lon - next_lon) * f64::midpoint(lat, next_lat).to_radians().sin().to_degrees()
-    };
-    (rings.iter().flat_map(|it| edges(it)).map(strip).sum::<f64>() * DEGREE_KM.powi(2)).abs()
-}
-
-/// The greatest width, of those in 18 directions.
-pub fn length_km(rings: &[Ring]) -> f64 {
-    let squeeze = rings.iter().flatten().next().map_or(1.0, |(_, lat)| lat.to_radians().cos());
-    let width = |step: u8| {
-        let (north, east) = f64::from(10 * step).to_radians().sin_cos();
-        let (least, most) =
-            ends(rings.iter().flatten().map(|(lon, lat)| lon * squeeze * east + lat * north));
-        most - least
-    };
-    (0..18).map(width).fold(0.0, f64::max) * DEGREE_KM
 }
 
 fn ends(values: impl Iterator<Item = f64>) -> (f64, f64) {
@@ -94,14 +99,15 @@ fn frame(points: &[Point]) -> Ring {
 
 /// The part of some land that is nearer to a point than to any of its rivals, which ascend by latitude.
 fn nearest_part(land: &[Ring], point: Point, rivals: &[Point]) -> Vec<Ring> {
-    let ((lon, lat), squared_distance) = (point, super::distance(point));
+    let (lon, lat) = point;
     let (south, north) = rivals.split_at(rivals.partition_point(|(_, own)| *own < lat));
     let (mut south, mut north) = (south.iter().rev(), north.iter());
     let (mut part, squeeze) = (land.to_vec(), lat.to_radians().cos().powi(2));
+    let squared_distance = |(x, y): Point| (x - lon).powi(2) * squeeze + (y - lat).powi(2);
     loop {
         // A rival cuts nothing off if it is over twice as far as the farthest corner.
         let reach =
-            2.0 * part.iter().flatten().copied().map(&squared_distance).fold(0.0, f64::max).sqrt();
+            2.0 * part.iter().flatten().copied().map(squared_distance).fold(0.0, f64::max).sqrt();
         let next =
             [south.next(), north.next()].map(|it| it.filter(|(_, own)| (own - lat).abs() < reach));
         if next.iter().all(Option::is_none) {
@@ -135,19 +141,14 @@ fn clipped(ring: &[Point], beyond: impl Fn(Point) -> f64) -> Ring {
 
 #[cfg(test)]
 mod tests {
-    use reference::{Atlas, Shape};
+    use geo::{GeodesicArea, Polygon};
 
     use super::*;
+    use crate::{Atlas, Shape};
 
-    #[test]
-    fn a_circle_has_its_area_and_its_diameter() {
-        for centre in [(52.0, -0.1), (-33.9, 151.2)] {
-            let circle = Shape::circle(centre, 400.0).unwrap().outline();
-            assert!(
-                (area_km2(&circle) - 0.5027).abs() < 0.001
-                    && (length_km(&circle) - 0.8).abs() < 0.002
-            );
-        }
+    fn square_km(rings: Vec<Ring>) -> f64 {
+        let area = |ring: Ring| Polygon::new(ring.into(), Vec::new()).geodesic_area_signed();
+        rings.into_iter().map(area).sum::<f64>() / 1e6
     }
 
     #[test]
@@ -156,15 +157,16 @@ mod tests {
         let (atlas, all) = (Atlas::new(land), from_the_south(land.sectors.iter()));
         for code in ["SG8 9", "SG1 1", "LU1 2", "LS1 4", "M1 1", "W1D 3"] {
             let at = land.position(Level::Sector, code).unwrap();
-            let (ground, sector) =
-                (of_zone(land, &OwnZone::of(String::new(), None, [at])), &land.sectors[at]);
-            let radius_km = length_km(&ground);
+            let (ground, sector) = (ground_of(land, [at]), &land.sectors[at]);
+            let (south, north) = ends(ground.iter().flatten().map(|(_, lat)| *lat));
+            let (west, east) = ends(ground.iter().flatten().map(|(lon, _)| *lon));
+            let radius_km = 111.2 * (north - south).max(0.62 * (east - west));
             let circle = Shape::circle((sector.lat, sector.lon), 1_000.0 * radius_km).unwrap();
             let sampled = circle.fit_as(land, &atlas).covered_by(&[at])
                 * std::f64::consts::PI
                 * radius_km.powi(2);
             let without_outlines = nearest_part(&[frame(&all)], (sector.lon, sector.lat), &all);
-            for area in [area_km2(&ground), area_km2(&without_outlines)] {
+            for area in [square_km(ground), square_km(without_outlines)] {
                 assert!((area / sampled - 1.0).abs() < 0.1, "{code}: {area} against {sampled}");
             }
         }
