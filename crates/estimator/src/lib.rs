@@ -30,6 +30,7 @@ mod released_columns;
 pub mod report;
 mod request;
 mod sheet;
+mod split;
 #[cfg(test)]
 mod tests;
 pub mod tidy;

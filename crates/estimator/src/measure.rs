@@ -1,9 +1,11 @@
-//! Every measure, declared once: a buyer's name, its definition, the published columns that give it, and what it adds over.
+//! Every measure, declared once: a buyer's name, its definition, its tables in SQL, the published columns that give it, and what it adds over.
 
 use publication::dimension::Dimension as D;
 use publication::dimension::Dimension;
 use publication::dimension::bands::JOURNEYS;
 use serde::Serialize;
+
+use crate::split::{Split, WEEKLY, WHOLE, by, groups};
 
 /// Something that can be estimated.
 #[derive(Debug)]
@@ -17,6 +19,8 @@ pub struct Measure {
     pub unit: Unit,
     /// The keys that name what it is about: a place at any level, or a site.
     pub subjects: &'static [Dimension],
+    /// One for each of its tables in SQL. The first table has the measure's name.
+    pub(crate) splits: &'static [Split],
     pub(crate) formula: Formula,
 }
 
@@ -236,6 +240,23 @@ const PARTS_OF_OVERNIGHT_JOURNEYS: &[Dimension] = &{
     parts
 };
 
+const DAY_TYPE: &[Dimension] = &[D::DayType];
+const HOURS: &[Dimension] = &[D::DayType, D::Hour];
+const DAYPARTS: &[Dimension] = &[D::DayType, D::Daypart];
+const GENDER_AND_AGE: &[Dimension] = &[D::Gender, D::AgeBand];
+const PROFILE_OF_SITES: &[Dimension] = &[D::AgeBand, D::Gender, D::Region, D::Area];
+const PROFILE_OF_TRIPS: &[Dimension] = &[D::Daypart, D::Purpose, D::DistanceBand];
+const PROFILE_IN_A_PLACE: &[Dimension] =
+    &[D::AgeBand, D::Gender, D::Segment, D::VisitFrequency, D::District, D::Lad, D::HomeDistance];
+
+publication::with_additions! {
+    const REGION_AND_LENGTH: &[Dimension] = &[D::Region, D::LengthOfStay];
+}
+
+publication::without_additions! {
+    const REGION_AND_LENGTH: &[Dimension] = &[D::Region];
+}
+
 const DIFFERENT: Counted = Counted {
     readings: &[],
     over_days: OverDays::Distinct,
@@ -252,7 +273,7 @@ const DAILY: Counted = Counted { over_days: OverDays::Mean, ..DIFFERENT };
 
 /// Declares each measure as a static with its definition as its documentation, and lists them all.
 macro_rules! measures {
-    ($($item:ident $name:literal, $unit:ident, $subjects:expr, $definition:literal => $formula:ident $declared:expr;)*) => {
+    ($($item:ident $name:literal, $unit:ident, $subjects:expr, [$($split:expr),+], $definition:literal => $formula:ident $declared:expr;)*) => {
         $(
             #[doc = $definition]
             pub static $item: Measure = Measure {
@@ -260,6 +281,7 @@ macro_rules! measures {
                 definition: $definition,
                 unit: Unit::$unit,
                 subjects: $subjects,
+                splits: &[$($split),+],
                 formula: Formula::$formula($declared),
             };
         )*
@@ -271,10 +293,12 @@ macro_rules! measures {
 
 measures! {
     RESIDENTS "residents", People, HOMES,
+    [WHOLE, groups(&[D::AgeBand, D::Gender]), by(GENDER_AND_AGE)],
     "Adults who live in a place."
     => Counted Counted { readings: &[read("residents", PEOPLE_COLUMN)], parts: GROUPS, ..DIFFERENT };
 
     PRESENT "present", Count, PLACES,
+    [by(HOURS), by(DAYPARTS), by(&[D::Daypart]).daily()],
     "People who are in a place at one instant, residents included: at an hour of an average day, or of a date."
     => Counted Counted {
         readings: &[read("present_population", AVERAGE_DAY), read("daily_presence", PEOPLE_COLUMN)],
@@ -284,18 +308,22 @@ measures! {
     };
 
     PRESENT_ON_ANY_DAY "present_on_any_day", People, PLACES,
+    [by(HOURS)],
     "Different people who were in a place at an hour on at least one day."
     => Counted Counted { readings: &[read("present_population", PEOPLE_COLUMN)], contains: Some(&PRESENT), ..DIFFERENT };
 
     ACTIVE_PHONES "active_phones", Count, PLACES,
+    [by(HOURS), by(DAYPARTS)],
     "Phones that use the network in a place during an hour or a part of an average day; more people are there."
     => Counted Counted { readings: &[read("presence", AVERAGE_DAY)], within: Some(&ACTIVE_ON_ANY_DAY), ..DAILY };
 
     ACTIVE_ON_ANY_DAY "active_on_any_day", People, PLACES,
+    [by(HOURS)],
     "Different phones that used the network in a place during an hour or a part of the day, on at least one day."
     => Counted Counted { readings: &[read("presence", PEOPLE_COLUMN)], ..DIFFERENT };
 
     PEOPLE "people", People, PLACES,
+    [WHOLE, groups(PROFILE_IN_A_PLACE)],
     "Different people who stayed in a place for 15 minutes or more, residents included."
     => Counted Counted {
         readings: &[
@@ -312,6 +340,7 @@ measures! {
     };
 
     STAYS "stays", Count, PLACES,
+    [WHOLE, groups(&[D::Dwell, D::Segment])],
     "Stays of 15 minutes or more in a place, those at home included; a stay ends at midnight."
     => Counted Counted {
         readings: &[read("visitors", ROWS), read("zone_visitors", ROWS)],
@@ -321,6 +350,7 @@ measures! {
     };
 
     VISITORS "visitors", People, PLACES,
+    [WHOLE, groups(PROFILE_IN_A_PLACE)],
     "Different people who stayed in a place and live elsewhere, those who work there included."
     => Counted Counted {
         readings: &[
@@ -342,6 +372,7 @@ measures! {
     };
 
     VISITS "visits", Count, PLACES,
+    [WHOLE, WEEKLY, WHOLE.daily(), groups(&[D::Dwell])],
     "The visitors of each day, added up: a person makes one visit a day at most, and to each of several places."
     => Counted Counted {
         readings: &[
@@ -358,6 +389,7 @@ measures! {
     };
 
     DAILY_VISITORS "daily_visitors", Count, PLACES,
+    [WHOLE, by(HOURS), by(DAYPARTS)],
     "Visitors on an average day; by hour or part of the day, those who are there then. Of several places, a person counts in each."
     => Counted Counted {
         readings: &[
@@ -374,6 +406,7 @@ measures! {
     };
 
     VISITOR_HOURS "visitor_hours", Count, PLACES,
+    [by(DAY_TYPE)],
     "The hours that visitors spend in a place on an average day."
     => Counted Counted {
         readings: &[read("footfall", AVERAGE_DAY).by(&[D::Hour]), read("zone_footfall", AVERAGE_DAY).by(&[D::Hour])],
@@ -383,10 +416,12 @@ measures! {
     };
 
     SHARED_PEOPLE "shared_people", People, &[D::PresentIn, D::PresentLad],
+    [groups(&[D::AlsoIn, D::AlsoInLad])],
     "Different people who were seen to stay both in a place and in another one, residents included."
     => Counted Counted { readings: &[read("cross_visit", PEOPLE_COLUMN)], within: Some(&PEOPLE), ..DIFFERENT };
 
     OVERNIGHT_VISITORS "overnight_visitors", Count, DESTINATIONS,
+    [WHOLE, groups(REGION_AND_LENGTH)],
     "Residents of the country who stay a night or more outside their usual environment, at their main destination; each trip counts."
     => Counted Counted {
         readings: &[
@@ -398,6 +433,7 @@ measures! {
     };
 
     NIGHTS "nights", Count, DESTINATIONS,
+    [WHOLE, WHOLE.daily(), groups(REGION_AND_LENGTH)],
     "The nights of those overnight visitors; by date, the people who spend the night that begins on it."
     => Counted Counted {
         readings: &[
@@ -411,10 +447,12 @@ measures! {
     };
 
     NIGHTS_PER_VISITOR "nights_per_visitor", Mean, DESTINATIONS,
+    [WHOLE],
     "The average length of stay of overnight visitors, in nights."
     => Quotient Quotient { of: &NIGHTS, over: &OVERNIGHT_VISITORS, over_all_sites: false, is_daily: false };
 
     DAY_VISITORS "day_visitors", Count, DESTINATIONS,
+    [WHOLE, groups(&[D::Region])],
     "Residents of the country who spend three hours or more, and no night, outside their usual environment; each day out counts."
     => Counted Counted {
         readings: &[read("tourism", ROWS).of_day_trips().at_least_people(), read("tourism", PEOPLE_COLUMN).of_day_trips().at_least_people()],
@@ -423,6 +461,7 @@ measures! {
     };
 
     TRIPS_ABROAD "trips_abroad", Count, &[],
+    [WHOLE],
     "Trips abroad with a night or more, by the country of their main destination."
     => Counted Counted {
         readings: &[read("outbound", ROWS).of_overnight_journeys().at_least_people(), read("outbound", PEOPLE_COLUMN).of_overnight_journeys().at_least_people()],
@@ -431,6 +470,7 @@ measures! {
     };
 
     NIGHTS_ABROAD "nights_abroad", Count, &[],
+    [WHOLE],
     "The nights of those trips abroad."
     => Counted Counted {
         readings: &[read("outbound", "nights").of_overnight_journeys()],
@@ -440,6 +480,7 @@ measures! {
     };
 
     DAY_TRIPS_ABROAD "day_trips_abroad", Count, &[],
+    [WHOLE],
     "Visits to another country of three hours or more, without a night."
     => Counted Counted {
         readings: &[read("outbound", ROWS).of_day_trips().at_least_people(), read("outbound", PEOPLE_COLUMN).of_day_trips().at_least_people()],
@@ -448,6 +489,7 @@ measures! {
     };
 
     SLEEPING_ELSEWHERE "sleeping_elsewhere", Count, &[D::District],
+    [WHOLE.daily(), groups(&[D::PresentLad, D::PresentIn]).daily()],
     "Residents of a district who are outside it at 03:00 of a date, or of an average date; there are more than these."
     => Counted Counted {
         readings: &[read("displacement", PEOPLE_COLUMN)],
@@ -456,18 +498,22 @@ measures! {
     };
 
     MOVERS "movers", People, &[D::OriginLad],
+    [WHOLE, WHOLE.arriving(), WHOLE.in_pairs()],
     "People whose home of one half-year lies in another local authority than that of the half-year before; there are more than these."
     => Counted Counted { readings: &[read("migration", PEOPLE_COLUMN)], parts: &[D::OriginLad, D::DestinationLad], ..DIFFERENT };
 
     FOREIGN_VISITORS "foreign_visitors", People, &[D::PresentIn, D::PresentLad],
+    [WHOLE, groups(&[D::Mcc])],
     "Phones from abroad on this network alone, by their main destination; unless day trips are chosen, those that stayed a night."
     => Counted Counted { readings: &[read("inbound", PEOPLE_COLUMN)], parts: &[D::Mcc], ..DIFFERENT };
 
     FOREIGN_NIGHTS "foreign_nights", Count, &[D::PresentIn, D::PresentLad],
+    [WHOLE, groups(&[D::Mcc])],
     "The nights that phones from abroad spent on this network, by their main destination."
     => Counted Counted { readings: &[read("inbound", "nights")], parts: &[D::Mcc, D::PresentIn, D::PresentLad], ..ADDED };
 
     TRIPS "trips", Count, ORIGINS,
+    [WHOLE, WHOLE.arriving(), WHOLE.in_pairs(), groups(PROFILE_OF_TRIPS)],
     "Ways from one stay to the next, 500 m or more away; most of those under 2 km are missed."
     => Counted Counted {
         readings: &[read("trips", ROWS)],
@@ -477,26 +523,32 @@ measures! {
     };
 
     DAILY_TRIPS "daily_trips", Count, ORIGINS,
+    [by(DAY_TYPE), by(DAY_TYPE).arriving(), by(DAY_TYPE).in_pairs(), by(DAYPARTS).in_pairs(), by(&[D::DayType, D::Purpose]).in_pairs()],
     "The trips of a kind of day, divided by its measured days."
     => Counted Counted { readings: &[read("trips", AVERAGE_DAY)], parts: PARTS_OF_TRIPS, ..DAILY };
 
     TRAVELLERS "travellers", People, ORIGINS,
+    [WHOLE.in_pairs()],
     "Different people who made a trip."
     => Counted Counted { readings: &[read("trips", PEOPLE_COLUMN)], ..DIFFERENT };
 
     KILOMETRES "kilometres", Count, ORIGINS,
+    [WHOLE, groups(PROFILE_OF_TRIPS)],
     "The length of all trips, in a straight line."
     => Counted Counted { readings: &[read("trips", "kilometres")], parts: PARTS_OF_TRIPS, ..ADDED };
 
     TRIP_LENGTH "trip_length", Mean, ORIGINS,
+    [WHOLE, groups(PROFILE_OF_TRIPS)],
     "The kilometres of an average trip, in a straight line."
     => Quotient Quotient { of: &KILOMETRES, over: &TRIPS, over_all_sites: false, is_daily: false };
 
     TRIP_RATE "trip_rate", Mean, &[],
+    [WHOLE],
     "Trips for each resident and day."
     => Quotient Quotient { of: &TRIPS, over: &RESIDENTS, over_all_sites: false, is_daily: true };
 
     COMMUTERS "commuters", People, &[D::NightHome, D::NightHomeLad],
+    [WHOLE, WHOLE.arriving(), WHOLE.in_pairs()],
     "People who live in one place, and work or study in another or elsewhere in the same, 1 km or more from home."
     => Counted Counted {
         readings: &[read("commuting", ROWS), read("commuting", PEOPLE_COLUMN)],
@@ -505,6 +557,7 @@ measures! {
     };
 
     AUDIENCE "audience", People, SITES,
+    [WHOLE, groups(PROFILE_OF_SITES), by(GENDER_AND_AGE)],
     "Different people who used a site over the mobile network; without a site, those who used any."
     => Counted Counted {
         readings: &[
@@ -521,22 +574,27 @@ measures! {
     };
 
     SHARED_AUDIENCE "shared_audience", People, &[D::Site],
+    [groups(D::ALSO_SITE.as_slice())],
     "Different people who used both a site and another one; a share is of the first site's audience."
     => Counted Counted { readings: &[read("web_cross_visit", PEOPLE_COLUMN)], within: Some(&AUDIENCE), ..DIFFERENT };
 
     DAILY_AUDIENCE "daily_audience", Count, SITES,
+    [WHOLE],
     "The audience of an average day."
     => Counted Counted { readings: &[read("web_usage", AVERAGE_DAY)], within: Some(&AUDIENCE), ..DAILY };
 
     LOCAL_AUDIENCE "local_audience", People, PLACES,
+    [groups(&[D::Site, D::Category])],
     "Different people who were seen to stay in a place, and used a site anywhere."
     => Counted Counted { readings: &[read("place_web", PEOPLE_COLUMN)], within: Some(&PEOPLE), ..DIFFERENT };
 
     REACH "reach", Percent, SITES,
+    [WHOLE, groups(PROFILE_OF_SITES)],
     "The audience of a site, as a share of all who used any site."
     => Quotient Quotient { of: &AUDIENCE, over: &AUDIENCE, over_all_sites: true, is_daily: false };
 
     WEB_VISITS "web_visits", Count, SITES,
+    [WHOLE, groups(&[D::Daypart])],
     "Visits to a site; a visit ends after 30 minutes without use, and at midnight."
     => Counted Counted {
         readings: &[read("web_usage", ROWS), read("web_reach", ROWS)],
@@ -546,6 +604,7 @@ measures! {
     };
 
     WEB_MINUTES "web_minutes", Count, SITES,
+    [WHOLE],
     "The minutes of use in those visits; each second belongs to one site."
     => Counted Counted {
         readings: &[read("web_usage", "minutes")],
@@ -554,10 +613,12 @@ measures! {
     };
 
     VISITS_PER_USER "visits_per_user", Mean, SITES,
+    [WHOLE],
     "Visits to a site for each person of its audience, on all measured days together."
     => Quotient Quotient { of: &WEB_VISITS, over: &AUDIENCE, over_all_sites: false, is_daily: false };
 
     MINUTES_PER_USER "minutes_per_user", Mean, SITES,
+    [WHOLE],
     "Minutes on a site for each person of its audience, on all measured days together."
     => Quotient Quotient { of: &WEB_MINUTES, over: &AUDIENCE, over_all_sites: false, is_daily: false };
 }

@@ -1,11 +1,13 @@
 //! The tidy tables have each figure once.
 
+use std::collections::BTreeSet;
+
 use publication::dimension::Dimension as D;
 use reference::{Geography, Level, LevelName, Levels, System, Zone};
 
 use super::operator::{Operator, Release};
 use crate::Estimator;
-use crate::tidy::TidyTable;
+use crate::tidy::{ESTIMATES, FIGURES, Kind, TABLES, TidyTable};
 
 #[test]
 fn a_level_with_several_roles_has_one_row_for_each_place() {
@@ -36,7 +38,41 @@ fn a_level_with_several_roles_has_one_row_for_each_place() {
     let geography = Geography::of_checked(Levels::new(System::Census, names), &zones).unwrap();
     let operator = Operator { geography: Some(geography), ..Operator::of([residents]) };
     let estimator = Estimator::new(&operator).unwrap();
-    let rows = TidyTable::named("residents").unwrap().rows(&estimator, "2026-10".parse().unwrap());
-    let kinds: Vec<String> = rows.unwrap().into_iter().filter_map(|row| row[1].clone()).collect();
-    assert_eq!(kinds, ["town", "province"]);
+    let kinds = |schema| -> Vec<String> {
+        let table = TidyTable::named(schema, "residents").unwrap();
+        let rows = table.rows(&estimator, "2026-10".parse().unwrap()).unwrap();
+        rows.into_iter().filter_map(|row| row[1].clone()).collect()
+    };
+    assert_eq!(kinds(ESTIMATES), ["town", "province"]);
+    assert_eq!(kinds(FIGURES), ["district", "lad", "all"]);
+}
+
+#[test]
+fn the_manual_names_every_table() {
+    let manual = include_str!("../../../../docs/figures.md");
+    for table in TABLES.iter().filter(|table| table.schema == FIGURES) {
+        let measure = table.measure.name;
+        let suffix = table.name.strip_prefix(&format!("{measure}_by_")).unwrap_or(measure);
+        let rows = manual
+            .lines()
+            .filter(|line| line.starts_with("| `") && line.contains(&format!("`{measure}`")));
+        assert!(rows.take(1).any(|row| row.contains(&format!("`{suffix}`"))), "{}", table.name);
+    }
+}
+
+#[test]
+fn every_measure_has_a_table_with_a_date_and_a_state_and_every_view_has_its_source() {
+    for measure in crate::measure::ALL {
+        assert!(TidyTable::named(FIGURES, measure.name).is_some(), "{}", measure.name);
+    }
+    let names: BTreeSet<_> = TABLES.iter().map(|table| (table.schema, &table.name)).collect();
+    assert_eq!(names.len(), TABLES.len(), "two tables share a name");
+    assert_eq!(names.iter().filter(|(schema, _)| *schema == ESTIMATES).count(), 17);
+    for table in TABLES.iter() {
+        let columns = table.columns();
+        let kind = |name| columns.iter().find(|column| column.name == name).map(|it| it.kind);
+        assert_eq!([kind("month"), kind("state")], [Some(Kind::Date), Some(Kind::Text)]);
+        let distinct: BTreeSet<_> = columns.iter().map(|column| column.name).collect();
+        assert_eq!(distinct.len(), columns.len(), "{}", table.name);
+    }
 }
