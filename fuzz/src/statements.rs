@@ -73,6 +73,7 @@ mod parse {
     pub mod district_alias;
     pub mod percentiles;
     pub mod size_limits;
+    pub mod table_names;
     pub mod tokens;
 
     pub mod statement {
@@ -90,6 +91,7 @@ mod split {
     mod outer_days;
     mod selects;
     pub mod statements;
+    pub mod time_labels;
 
     pub use crate::parse::tokens::pieces;
 }
@@ -141,6 +143,12 @@ mod plan {
         pub fn may_be_table(name: &str) -> bool {
             crate::schema::view::named(name).is_some()
         }
+
+        pub fn text_columns(
+            _table: &crate::parse::table_names::TableName,
+        ) -> &'static [&'static str] {
+            &["period", "day"]
+        }
     }
 }
 
@@ -154,9 +162,19 @@ mod refusal {
     }
 }
 
+#[path = "../../crates/query/src/schema"]
 mod schema {
+    pub mod time_texts;
+
+    pub mod dates {
+        pub fn date_part_of(text: &str) -> Option<&str> {
+            text.get(.."2026-10-05".len())
+        }
+    }
+
     pub mod table_description {
         pub const ESTIMATES: &str = "estimates";
+        pub const FIGURES: &str = "figures";
     }
 
     /// Names of the views of people, without the lists that their values come from.
@@ -191,7 +209,7 @@ mod schema {
 pub use parse::size_limits::check_length;
 use parse::{district_alias, percentiles, size_limits};
 use postgres::{column_names, dialect, differing_syntax, patterns};
-use split::{around, order, statements};
+use split::{around, order, statements, time_labels};
 
 fuzz_target!(|data: &[u8]| {
     let Ok(sql) = std::str::from_utf8(data) else { return };
@@ -237,6 +255,7 @@ fn cut_out_questions(sql: &str) {
 }
 
 fn rewrite_text(sql: &str) {
+    drop(time_labels::with_time_labels(sql));
     if let Some(sorted) = order::with_hidden_last(sql) {
         assert_eq!(order::with_hidden_last(&sorted), None, "an order was left out");
     }

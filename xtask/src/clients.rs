@@ -137,12 +137,12 @@ This page says how to connect to `quorate serve`, which client programs are test
 
 ## Which interface to use
 
-SQL tools, BI, GIS and ORMs use PostgreSQL's protocol. Flight SQL (`grpc+tls://host:50051`) suits Arrow, pandas and large results, and HTTP suits scripts. [Serving](serving.md) has the settings of each.
+SQL tools, BI, GIS and ORMs use PostgreSQL's protocol. Flight SQL (`grpc+tls://host:50051`) suits Arrow, pandas and large results, and HTTP suits scripts. [Serving](serving.md) has the settings of each, and [estimates in SQL](figures.md) the tables to begin with.
 
 ```console
-$ psql "host=127.0.0.1 dbname=quorate user=ada"
+$ psql "host=127.0.0.1 dbname=figures user=ada"
 $ psql "host=127.0.0.1 dbname=protected user=ada options='-c quorate.purpose=transport'"
-$ curl --user ada http://127.0.0.1:8080/v1/query --json '{"sql": "SELECT * FROM released.presence LIMIT 5"}'
+$ curl --user ada http://127.0.0.1:8080/v1/query --json '{"sql": "SELECT * FROM figures.residents LIMIT 5"}'
 ```
 
 ## What is refused

@@ -181,6 +181,8 @@ fn usual_price(policy: &Policy, customers: Option<f64>) -> Result<privacy::Budge
     let parts = (1..=32_u8)
         .rfind(|parts| f64::from(*parts) <= 32.0 * millions * millions)
         .map_or(1, u64::from);
+    let allowed = own.default_at_most(policy.reserve).map_or(u64::MAX, |rho| rho.nano().max(1));
+    let parts = parts.max(full.rho.nano().div_ceil(allowed).next_power_of_two());
     Ok(privacy::Budget {
         rho: privacy::Rho::from_nano(full.rho.nano().div_ceil(parts)).unwrap_or(full.rho),
         delta: privacy::Delta::from_atto(full.delta.atto().div_ceil(parts)).unwrap_or(full.delta),

@@ -25,7 +25,6 @@ use std::collections::BTreeSet;
 
 use crate::plan::{Family, Marginal, PrivatePlan};
 use privacy::{AmountClass, CellLimit, NormClass, Rho};
-use publication::View;
 
 use self::census::chance;
 pub use self::figures::{PublicFigures, Sources};
@@ -38,9 +37,6 @@ const Z95: f64 = 1.96;
 
 /// A measured bound on a person's cells, or on a person's amounts, is about so many times their mean.
 pub(crate) const BOUND_OVER_MEAN: f64 = 2.0;
-
-/// A few people browse far more than most, so sums of visits err so many times as much as those of stays and trips.
-const TAIL_OF_VISITS: f64 = 3.0;
 
 /// The expected people of the groups of a question.
 pub struct Forecast {
@@ -140,22 +136,12 @@ impl Forecast {
         of_people: fn(&PrivatePlan, &Family, &Marginal) -> Result<f64>,
     ) -> Result<f64> {
         let mut widest = 0.0_f64;
-        let tail = if matches!(plan.view, View::Visit | View::LocatedVisit) {
-            TAIL_OF_VISITS
-        } else {
-            1.0
-        };
         for ((family, marginal), table) in plan.marginals().zip(&self.tables) {
             let group = table.smallest_holding(share).max(1.0);
             widest = widest.max(of_people(plan, family, marginal)? / group);
-            // Half of a sum's price measures its bound, and what clipping takes is known to some thirty times that noise.
-            let of_sum = |rho: Rho| {
-                tail * Z95
-                    * sigma(rho)
-                    * 2.0_f64.sqrt()
-                    * (BOUND_OVER_MEAN * table.groups_a_person.sqrt() / group
-                        + 30.0 / table.people.max(1.0))
-            };
+            // Half of a sum's price measures its bound.
+            let bound = BOUND_OVER_MEAN * table.groups_a_person.sqrt();
+            let of_sum = |rho: Rho| Z95 * sigma(rho) * 2.0_f64.sqrt() * bound / group;
             // Quantiles add up the noise of their bins.
             let of_quantiles = marginal.quantiles.iter().map(|it| 2.0 * of_sum(it.rho));
             widest = marginal

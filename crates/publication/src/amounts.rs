@@ -83,6 +83,10 @@ pub enum PersonTotal {
     Minutes,
     /// The number of their different days, sites, categories or districts.
     Distinct(Dimension),
+    /// The day of the month of their first row, from 1.
+    FirstDay,
+    /// That of their last row.
+    LastDay,
 }
 
 impl PersonTotal {
@@ -93,7 +97,15 @@ impl PersonTotal {
             Self::Rows => "rows",
             Self::Minutes => "minutes",
             Self::Distinct(dimension) => dimension.name(),
+            Self::FirstDay => "first_day",
+            Self::LastDay => "last_day",
         }
+    }
+
+    /// Whether its value is a day.
+    #[must_use]
+    pub const fn is_day(self) -> bool {
+        matches!(self, Self::FirstDay | Self::LastDay)
     }
 
     /// The filter of a cohort whose people have this total within `ranges`.
@@ -108,8 +120,13 @@ impl PersonTotal {
 pub fn total_of(cohort: &Cohort) -> Option<(PersonTotal, Ranges)> {
     let filter = cohort.filters.iter().find(|it| it.dimension == TOTAL)?;
     let (name, ranges) = filter.bins.split_first()?;
-    let sum = [PersonTotal::Rows, PersonTotal::Minutes].into_iter().find(|it| it.name() == name);
-    Some((sum.or_else(|| Dimension::named(name).map(PersonTotal::Distinct))?, Ranges::read(ranges)))
+    let all =
+        [PersonTotal::Rows, PersonTotal::Minutes, PersonTotal::FirstDay, PersonTotal::LastDay];
+    let named = all.into_iter().find(|it| it.name() == name);
+    Some((
+        named.or_else(|| Dimension::named(name).map(PersonTotal::Distinct))?,
+        Ranges::read(ranges),
+    ))
 }
 
 /// The other filters of a cohort, which each of its rows must pass.

@@ -6,6 +6,7 @@ pub(crate) mod answer_layout;
 pub(crate) mod calendar_facts;
 pub(crate) mod canonical;
 pub(crate) mod counted_rows;
+mod day_numbers;
 pub(crate) mod earlier_sites;
 pub(crate) mod expression;
 pub(crate) mod group_by;

@@ -31,6 +31,8 @@ pub use publication::scan::Cells;
 #[doc(hidden)]
 pub use crate::answer::notices::Notices;
 #[doc(hidden)]
+pub use crate::parse::table_names::{TableName, table_names};
+#[doc(hidden)]
 pub use crate::plan::catalog::FreeCatalog;
 #[doc(hidden)]
 pub use crate::released::{
@@ -38,4 +40,6 @@ pub use crate::released::{
     estimates_named_in, measures,
 };
 #[doc(hidden)]
-pub use crate::schema::table_description::ESTIMATES;
+pub use crate::schema::table_description::{ESTIMATES, FIGURES};
+#[doc(hidden)]
+pub use crate::schema::time_texts::{DAYS_IN_WORDS, TimeText};

@@ -8,4 +8,5 @@ pub(crate) mod differing_plans;
 pub(crate) mod differing_syntax;
 pub(crate) mod null_lists;
 pub(crate) mod patterns;
+mod time_comparisons;
 pub(crate) mod walk;

@@ -10,11 +10,14 @@ mod cache;
 mod columns;
 mod combined;
 mod current;
+mod estimate_notices;
 mod estimate_tables;
 mod estimated;
 mod estimates;
 mod free_table;
 mod levels;
+mod lists;
+mod map;
 mod newest;
 mod outlook;
 mod part;
@@ -47,6 +50,7 @@ pub use self::estimated::{Estimated, measures};
 pub use self::estimates::{PublicFacts, Readable};
 use self::free_table::{Contents, Reader, levels_of};
 pub use self::free_table::{FreeTable, PeriodSources, Slice, TableMonth};
+pub use self::map::MapRequest;
 pub use self::newest::counts_its_whole_view;
 pub use self::outlook::{Outlook, Prospect, outlook};
 use self::part::{Part, PartsByProduct, share_days};
@@ -55,13 +59,12 @@ pub use self::table::{Table, Wanted};
 pub use self::twin::TwinTable;
 use crate::error::Result;
 use crate::parse::district_alias::with_districts;
-use crate::parse::tokens::{Text, tokens};
+use crate::parse::table_names::table_names;
 use crate::schema::dim_area::Placed;
 use crate::schema::fixed_table::Fixed;
-use crate::schema::table_description::{Described, ESTIMATES, RELEASED};
+use crate::schema::table_description::{Described, ESTIMATES, FIGURES, RELEASED};
 use crate::schema::table_providers::View;
 use crate::schema::view;
-use datafusion::sql::sqlparser::tokenizer::Token;
 
 /// The suffix of the table that also contains superseded releases.
 const WHOLE: &str = "_all";
@@ -86,8 +89,18 @@ pub fn level_of(table: &str) -> Option<&str> {
     table.split_once(levels::SEPARATOR).map(|it| it.1)
 }
 
-/// The notice for a statement that reads only the smaller of the two figures that pages show.
-const CUSTOMERS: &str = "`people` counts customers; `people_weighted` is of the adult population.";
+/// Where the estimates are that are made from a product; none if no measure is.
+fn estimates_from(product: &str) -> Option<String> {
+    /// A longer list is no advice.
+    const TABLES_MAX: usize = 4;
+    let tables = estimator::tidy::TABLES
+        .iter()
+        .filter(|it| it.schema == FIGURES && it.name == it.measure.name);
+    let made = tables.filter(|table| table.measure.measured_by().contains(&product));
+    let names: Vec<String> =
+        made.take(TABLES_MAX).map(|it| format!("{FIGURES}.{}", it.name)).collect();
+    (!names.is_empty()).then(|| names.join(", "))
+}
 
 /// The published releases of every product, as far as a partner may see them.
 #[derive(Debug)]
@@ -376,12 +389,11 @@ impl Released {
         }
         let own = self.notices.iter().filter(|it| it.product == product);
         let last = self.published.get(product).and_then(|it| it.last());
-        let has_weighted =
-            |it: &Listed| self.tables.files(it).is_ok_and(|it| !it.headers()[1].is_empty());
-        let whom = (sql.contains("people")
-            && !sql.contains("_weighted")
-            && last.is_some_and(has_weighted))
-        .then(|| CUSTOMERS.to_owned());
+        let estimates =
+            estimates_from(product).filter(|_| sql.contains("people") && last.is_some());
+        let whom = estimates.map(|tables| {
+            format!("`people` counts the customers who were seen; for estimates of the population, read {tables}.")
+        });
         let last = last.filter(|it| publication::caveat(&it.snapshot).is_some());
         let caveat = last.and_then(|it| self.tables.files(it).ok()?.manifest.caveat());
         own.map(ToString::to_string)
@@ -404,16 +416,29 @@ impl Released {
     /// [`Self::warnings`] of each product that a text names.
     #[must_use]
     pub fn warnings_in(&self, sql: &str) -> Vec<String> {
-        let estimates = estimates_named_in(sql);
+        self.notices_in(sql, RELEASED)
+    }
+
+    /// The same and those of estimates, where a name without a schema is looked for in `default_schema` first.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn notices_in(&self, sql: &str, default_schema: &str) -> Vec<String> {
         // Tables of estimates have the names of products, but none of their levels, customers or hidden cells.
-        if !estimates.is_empty() && !sql.to_ascii_lowercase().contains(RELEASED) {
-            return self.notices_behind(estimates.iter().map(|table| table.measure));
+        let mut tables = table_names(sql);
+        tables.retain(|it| {
+            it.schema.as_deref().map_or(default_schema != FIGURES, |it| it == RELEASED)
+        });
+        let is_read = |product: &str| tables.iter().any(|table| product_of(&table.name) == product);
+        let products = self.published.keys().filter(|product| is_read(product));
+        let of_estimates = self.notices_of(&estimates_named_in(sql, default_schema), sql);
+        let warnings = products.flat_map(|product| self.warnings(product, sql));
+        let mut notices = Vec::new();
+        for notice in warnings.chain(self.gone(is_read)).chain(of_estimates) {
+            if !notices.contains(&notice) {
+                notices.push(notice);
+            }
         }
-        let named = self.published.keys().filter(|product| reads_product(sql, product));
-        named
-            .flat_map(|it| self.warnings(it, sql))
-            .chain(self.gone(|product| reads_product(sql, product)))
-            .collect()
+        notices
     }
 
     /// The notices about the named products whose tables went with their last release.
@@ -633,33 +658,18 @@ impl Described {
         } else {
             format!("{about}; all releases, including superseded ones")
         };
-        let summary =
-            format!("{about}; measurements, whose estimates are in the schema {ESTIMATES}");
+        let summary = match estimates_from(product) {
+            Some(tables) => format!("{about}; measurements, whose estimates are in {tables}"),
+            None => about,
+        };
         Self { schema: RELEASED, name, summary, columns, comments }
     }
 
     /// Whether the table was published or is estimated from what was, so that its rows are free to read.
     #[must_use]
     pub fn is_released(&self) -> bool {
-        [RELEASED, ESTIMATES].contains(&self.schema)
+        [RELEASED, ESTIMATES, FIGURES].contains(&self.schema)
     }
-}
-
-/// Whether a table of a product stands where a statement names its tables. A column or an alias of that name is none.
-fn reads_product(sql: &str, product: &str) -> bool {
-    // Most statements need not be read twice.
-    let Some(all) = sql.to_ascii_lowercase().contains(product).then(|| tokens(sql)).flatten()
-    else {
-        return false;
-    };
-    let text = Text { sql, all: &all, levels: &reference::Levels::default() };
-    (1..all.len()).filter(|at| text.name(*at).is_some_and(|name| product_of(&name) == product)).any(
-        |at| match text.token(at - 1) {
-            Token::Period => text.name(at.saturating_sub(2)).as_deref() == Some(RELEASED),
-            Token::Comma | Token::LParen => text.clause(at - 1) == "FROM",
-            _ => ["FROM", "JOIN", "ONLY", "TABLE", "COPY"].contains(&text.word(at - 1).as_str()),
-        },
-    )
 }
 
 #[cfg(test)]

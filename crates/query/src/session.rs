@@ -17,6 +17,7 @@ pub(crate) mod planner;
 mod quote;
 mod released_answers;
 mod repeats;
+mod steps;
 mod weighted;
 mod worth_paying;
 
@@ -33,13 +34,14 @@ use estimator::Estimator;
 use ledger::disk::Machine;
 use planning::plan::PrivatePlan;
 use planning::policy::questions;
-use privacy::{Budget, Strata};
+use privacy::{Budget, Rho, Strata};
 use publication::scan::Cells;
 use publication::{Manifest, Period, Publication};
 use vault::Vault;
 
 use self::planner::{Decision, Planner};
 pub use self::quote::{Price, Quote, Remaining};
+use self::steps::{FirstDues, Measured};
 use crate::answer::Rows;
 use crate::answer::corrections::Corrections;
 use crate::answer::free_part::Work;
@@ -58,7 +60,7 @@ use crate::price::priced_question::Planned;
 use crate::price::{Priced, Readings};
 use crate::released::{Current, Readable, Slice};
 use crate::schema::fixed_table::Fixed;
-use crate::schema::table_description::ESTIMATES;
+use crate::schema::table_description::{ESTIMATES, FIGURES};
 
 /// A query session: it decides and answers statements for one partner.
 pub struct QuerySession<'run> {
@@ -184,6 +186,12 @@ impl<'run> QuerySession<'run> {
                 }
             }
         }
+        for planned in &mut decision.questions {
+            // What a dry run calls free is free.
+            if planned.steps.is_some() && self.due(planned)?.is_none() {
+                planned.steps = None;
+            }
+        }
         decision.paid_questions().try_for_each(|planned| self.check_sites(planned))?;
         Ok(decision)
     }
@@ -229,7 +237,8 @@ impl<'run> QuerySession<'run> {
     pub fn readable(&self) -> Result<Free> {
         let FreeCatalog { tables, views } = self.free_catalog()?;
         let listed = Slice { cells: Cells::Listed, ..Slice::default() };
-        let released = tables.into_iter().filter(|table| table.about.schema != ESTIMATES);
+        let released =
+            tables.into_iter().filter(|table| ![ESTIMATES, FIGURES].contains(&table.about.schema));
         let tables = released.map(|it| {
             let rows = it.batch(&listed, &it.about.columns)?;
             Ok((it.about, Fixed::new(rows)))
@@ -322,6 +331,19 @@ impl<'run> QuerySession<'run> {
         Ok(dues)
     }
 
+    /// The most that a statement may cost with its further steps; `None` if it has none.
+    ///
+    /// # Errors
+    /// As [`Self::cost`].
+    #[doc(hidden)]
+    pub fn due_at_most(&self, decision: &Decision) -> Result<Option<Rho>> {
+        let further: u64 =
+            decision.paid_questions().map(|planned| self.further_at_most(planned)).sum();
+        let first =
+            if further > 0 { self.cost(decision)?.due.rho.nano() } else { return Ok(None) };
+        Ok(Rho::from_nano(first + further).ok())
+    }
+
     /// The version of the customer records of a month.
     fn records(&self, period: Period) -> &str {
         self.context.snapshots.get(&period).map_or("", |it| &it.homes)
@@ -350,6 +372,11 @@ impl<'run> QuerySession<'run> {
                 );
                 remarks.extend(planned.about.iter().cloned());
             }
+        }
+        if let Some(most) = self.due_at_most(decision)? {
+            remarks.push(format!(
+                "that is the expected price; it follows the size that the groups prove to have, up to rho {most} in all"
+            ));
         }
         match self.check_worth_paying(decision) {
             Err(refusal) => {
@@ -480,6 +507,9 @@ impl<'run> QuerySession<'run> {
         }
         let (mut paid, mut anew) = (Vec::new(), Anew::new());
         self.affords(std::slice::from_ref(decision))?;
+        let dues = self.dues(decision)?.into_iter();
+        let first_dues: Vec<_> =
+            dues.map(|(it, due)| (it.priced.plan.period, due, it.priced.strata.as_ref())).collect();
         let weighers = self.weighers(decision)?;
         let products =
             if weighers.is_empty() { Vec::new() } else { estimator::questions::products() };
@@ -490,7 +520,7 @@ impl<'run> QuerySession<'run> {
         let mut stopped = None;
         for planned in &decision.questions {
             let (published, charged) =
-                self.publication(planned, (&mut paid, &mut anew), notices)?;
+                self.publication(planned, &first_dues, (&mut paid, &mut anew), notices)?;
             if published.as_ref().is_some_and(|it| it.0.manifest.unanswered) {
                 // The other questions are still charged, so that no charge reveals whether this one was counted.
                 stopped.get_or_insert(charged);
@@ -598,6 +628,7 @@ impl<'run> QuerySession<'run> {
     fn publication(
         &self,
         planned: &Planned,
+        first_dues: &FirstDues<'_>,
         (paid, anew): (&mut Vec<Paid>, &mut Anew),
         notices: &mut Notices,
     ) -> Result<(Option<(Publication, Readings)>, Budget)> {
@@ -605,28 +636,11 @@ impl<'run> QuerySession<'run> {
             return Ok((None, Budget::ZERO));
         }
         let plan = &planned.priced.plan;
-        let hash = plan.hash()?;
-        let (publication, readings, charged) =
-            if let Some((publication, readings)) = self.standing(planned)? {
-                (publication.clone(), readings.clone(), Budget::ZERO)
-            } else if let Some(publication) = anew.get(&hash) {
-                (publication.clone(), planned.priced.readings.clone(), Budget::ZERO)
-            } else {
-                if self.fresh {
-                    self.note_earlier_answer(planned)?;
-                }
-                let asking = (&self.partner, self.fresh);
-                let weighed =
-                    planned.priced.within.is_none().then(|| self.run.weighed(plan, &self.partner));
-                let outcome =
-                    self.run.question(weighed.transpose()?.as_ref().unwrap_or(plan), asking)?;
-                anew.insert(hash, outcome.publication.clone());
-                (
-                    outcome.publication,
-                    planned.priced.readings.clone(),
-                    outcome.charged.unwrap_or(Budget::ZERO),
-                )
-            };
+        if self.fresh && planned.stands.get().is_none() && !anew.contains_key(&plan.hash()?) {
+            self.note_earlier_answer(planned)?;
+        }
+        let Measured { publication, readings, charged, is_refined } =
+            self.measure_in_steps(planned, first_dues, anew)?;
         self.note_source(planned, &publication, &readings)?;
         let manifest = &publication.manifest;
         if !paid.iter().any(|it: &Paid| it.id == manifest.id) {
@@ -650,8 +664,12 @@ impl<'run> QuerySession<'run> {
                     notices.cautions.push((Caution::ChargedAgain, again.clone()));
                     notes.push(again);
                 }
+                notes.extend(is_refined.then(|| {
+                    "a cheaper measurement came first, and is part of the charge".to_owned()
+                }));
                 // A topped-up answer cost less than a new question does.
-                let price = if manifest.tops_up.is_some() { plan.cost()? } else { charged };
+                let price =
+                    if manifest.tops_up.is_some() && !is_refined { plan.cost()? } else { charged };
                 notes.push(notices.budget.insert(self.further(&planned.priced, price)?).clone());
             }
             let (id, measured_on) = (manifest.id.clone(), manifest.measured_on().to_owned());

@@ -10,6 +10,7 @@ mod outer_days;
 mod questions;
 mod selects;
 mod statements;
+mod time_labels;
 
 pub use crate::parse::tokens::{pieces, quoted, tokens};
 pub use around::{Around, Question};
@@ -18,3 +19,5 @@ pub use order::with_hidden_last;
 pub(crate) use outer_days::with_outer_days;
 pub(crate) use questions::{slot, split};
 pub use statements::{question_in, statements};
+#[doc(hidden)]
+pub use time_labels::with_time_labels;

@@ -42,6 +42,7 @@ mod questions {
     mod sensitive;
     mod site_lists;
     mod stays;
+    mod steps;
     mod subtraction;
     mod towns;
     mod truth;

@@ -60,6 +60,7 @@ pub fn dry_run(session: &QuerySession<'_>, sql: &str) -> Result<Reply> {
         "delta": cost.whole.delta.to_string(),
         "rho_due": cost.due.rho.to_string(),
         "delta_due": cost.due.delta.to_string(),
+    "rho_due_at_most": session.due_at_most(&decision)?.unwrap_or(cost.due.rho).to_string(),
     });
     let due = if decision.is_free() {
         "nothing is charged".to_owned()

@@ -153,14 +153,13 @@ fn asker<T>(request: &Request<T>) -> Answered<Asker> {
         String::from_utf8_lossy(value.unwrap_or_default()).into_owned()
     };
     let login = request.extensions().get::<Login>().cloned().ok_or_else(nobody)?;
-    let database = match header("database").as_str() {
-        "" | "quorate" => Database::Released,
-        "protected" => Database::Protected,
-        other => {
-            let what = format!("there is no database {other}; there are quorate and protected");
-            return Err(Status::not_found(what));
-        }
-    };
+    let database = header("database");
+    let database = Database::named(&database).ok_or_else(|| {
+        Status::not_found(format!(
+            "there is no database {database}; there are {}",
+            Database::names()
+        ))
+    })?;
     let is_on = |name: &str| match header(name).as_str() {
         "" => Ok(false),
         text => flag(text).ok_or_else(|| {

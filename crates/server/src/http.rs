@@ -1,4 +1,4 @@
-//! HTTP: statements, estimates, tables, releases and their files; health and metrics; the API description.
+//! HTTP: statements, estimates, maps, tables, releases and their files; health and metrics; the API description.
 //!
 //! Source: interfaces §10; governance §7; OpenAPI 3.1; RFC 7617, RFC 6750, RFC 9457.
 
@@ -86,6 +86,7 @@ fn described() -> (Router<&'static Service>, utoipa::openapi::OpenApi) {
     OpenApiRouter::with_openapi(Description::openapi())
         .routes(routes!(query))
         .routes(routes!(estimate::estimate))
+        .routes(routes!(estimate::places))
         .routes(routes!(tables))
         .routes(routes!(releases))
         .routes(routes!(release_file))
@@ -136,7 +137,7 @@ struct Asked {
     /// One statement.
     #[schema(example = "SELECT * FROM released.presence LIMIT 10")]
     sql: String,
-    /// `quorate`, where nothing is charged, or `protected`.
+    /// `figures` or `quorate`, where nothing is charged, or `protected`.
     #[serde(default)]
     database: Option<String>,
     /// What the numbers are for, in the words of the agreement; needed for a question.
@@ -245,7 +246,7 @@ impl Asked {
 #[utoipa::path(
     get,
     path = "/v1/tables",
-    params(("database" = Option<String>, Query, description = "`quorate` or `protected`")),
+    params(("database" = Option<String>, Query, description = "`figures`, `quorate` or `protected`")),
     responses(
         (status = 200, description = "The tables", body = answer::Tables),
         (status = 401, description = "Not logged in", body = answer::Failure),

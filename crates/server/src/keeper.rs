@@ -17,9 +17,11 @@ use nix::errno::Errno;
 use nix::poll::{PollFd, PollFlags, PollTimeout, poll};
 use nix::sys::resource::{Resource, setrlimit};
 use nix::unistd::{User, geteuid};
+use query::Database;
 use rustix::process::{Pid, Signal, kill_process, set_parent_process_death_signal};
 
 use crate::limits::process::{held, yields};
+use crate::time_texts;
 
 /// The role that owns the database and acts for the server; no user may have this name.
 pub const OWNER: &str = "_quorate";
@@ -84,87 +86,36 @@ const SETTINGS: [&str; 24] = [
     "log_timezone=UTC",
 ];
 
-/// Lets an operator compare a text with a date or a time, on either side. The `day` of a released table is a text,
-/// which is `all` where a level is not by day.
-#[rustfmt::skip]
-macro_rules! compare_day_with_time {
-    ($name:literal, $operator:literal) => { concat!(
-        "CREATE FUNCTION pg_catalog.day_", $name, "(text, timestamptz) RETURNS boolean LANGUAGE sql STABLE AS ",
-        "$$SELECT nullif($1, 'all')::timestamptz ", $operator, " $2$$\n",
-        "CREATE FUNCTION pg_catalog.day_", $name, "(timestamptz, text) RETURNS boolean LANGUAGE sql STABLE AS ",
-        "$$SELECT $1 ", $operator, " nullif($2, 'all')::timestamptz$$\n",
-        "CREATE OPERATOR pg_catalog.", $operator, " (LEFTARG = text, RIGHTARG = timestamptz, FUNCTION = day_", $name, ")\n",
-        "CREATE OPERATOR pg_catalog.", $operator, " (LEFTARG = timestamptz, RIGHTARG = text, FUNCTION = day_", $name, ")\n",
-    ) };
-}
-
-/// Lets days or an interval be added to that text, or taken from it.
-#[rustfmt::skip]
-macro_rules! shift_day {
-    ($name:literal, $operator:literal, $by:literal, $result:literal) => { concat!(
-        "CREATE FUNCTION pg_catalog.day_", $name, "(text, ", $by, ") RETURNS ", $result, " LANGUAGE sql STABLE AS ",
-        "$$SELECT nullif($1, 'all')::date ", $operator, " $2$$\n",
-        "CREATE OPERATOR pg_catalog.", $operator, " (LEFTARG = text, RIGHTARG = ", $by, ", FUNCTION = day_", $name, ")\n",
-    ) };
-}
-
-/// Lets a function of a field and a time, such as `date_trunc`, take that text too.
-#[rustfmt::skip]
-macro_rules! field_of_day {
-    ($name:literal, $result:literal) => { concat!(
-        "CREATE FUNCTION pg_catalog.", $name, "(text, text) RETURNS ", $result, " LANGUAGE sql STABLE AS ",
-        "$$SELECT pg_catalog.", $name, "($1, nullif($2, 'all')::timestamp)$$\n",
-    ) };
-}
-
-/// The scripts that set up a new instance, each with the database that it runs in. They leave two databases that only
+/// The scripts that set up a new instance, each with the database that it runs in. They leave the databases that only
 /// admitted users may enter, and no others, because everything is copied for each user.
-const MADE: [(&str, &str); 2] = [
-    (
-        "template1",
-        concat!(
-            compare_day_with_time!("eq", "="),
-            compare_day_with_time!("ne", "<>"),
-            compare_day_with_time!("lt", "<"),
-            compare_day_with_time!("le", "<="),
-            compare_day_with_time!("gt", ">"),
-            compare_day_with_time!("ge", ">="),
-            shift_day!("plus", "+", "integer", "date"),
-            shift_day!("minus", "-", "integer", "date"),
-            shift_day!("plus", "+", "interval", "timestamp"),
-            shift_day!("minus", "-", "interval", "timestamp"),
-            field_of_day!("date_trunc", "timestamp"),
-            field_of_day!("date_part", "float8"),
-            "CREATE FUNCTION pg_catalog.extract(text, text) RETURNS numeric LANGUAGE sql STABLE AS ",
-            "$$SELECT date_part($1, $2)::numeric$$\n",
-            "CREATE FUNCTION pg_catalog.to_char(text, text) RETURNS text LANGUAGE sql STABLE AS ",
-            "$$SELECT to_char(nullif($1, 'all')::timestamp, $2)$$\n",
-            "CREATE DATABASE protected
-CREATE DATABASE quorate
-UPDATE pg_database SET datistemplate = false
-DROP DATABASE template0
-DROP DATABASE postgres
-"
-        ),
-    ),
-    (
-        "protected",
-        "DROP DATABASE template1
-REVOKE ALL ON DATABASE quorate, protected FROM PUBLIC
-ALTER DATABASE quorate SET search_path = released, public
-ALTER DATABASE protected SET search_path = protected, released, public
-ALTER ROLE ALL SET quorate.purpose = ''
-ALTER ROLE ALL SET quorate.fresh = off
-ALTER ROLE ALL SET quorate.intervals = off
-ALTER ROLE ALL SET quorate.ranges = off
-ALTER ROLE ALL SET quorate.weighted = off
-ALTER ROLE ALL SET quorate.period = ''
-ALTER ROLE ALL SET quorate.within = ''
-COMMENT ON DATABASE quorate IS 'released tables: free'
-COMMENT ON DATABASE protected IS 'views of people: questions are charged'
-",
-    ),
-];
+fn scripts() -> [(&'static str, String); 2] {
+    let (mut first, mut second) =
+        (time_texts::of_instance(), vec!["DROP DATABASE template1".to_owned()]);
+    for database in Database::ALL {
+        let name = database.name();
+        first.push(format!("CREATE DATABASE {name}"));
+        second.extend([
+            format!("REVOKE ALL ON DATABASE {name} FROM PUBLIC"),
+            format!("ALTER DATABASE {name} SET search_path = {}, public", database.search_path()),
+            format!("COMMENT ON DATABASE {name} IS '{}'", database.summary()),
+        ]);
+    }
+    let removals = [
+        "UPDATE pg_database SET datistemplate = false",
+        "DROP DATABASE template0",
+        "DROP DATABASE postgres",
+    ];
+    first.extend(removals.map(str::to_owned));
+    for (settings, value) in [
+        (&["purpose", "period", "within"][..], "''"),
+        (&["fresh", "intervals", "ranges", "weighted"], "off"),
+    ] {
+        second.extend(
+            settings.iter().map(|name| format!("ALTER ROLE ALL SET quorate.{name} = {value}")),
+        );
+    }
+    [("template1", first.join("\n") + "\n"), (Database::Protected.name(), second.join("\n") + "\n")]
+}
 
 /// Objects from this OID on belong to users: pgAdmin and others hide databases with lower OIDs. Source: PostgreSQL 15,
 /// `FirstNormalObjectId`.
@@ -196,7 +147,7 @@ pub fn first(programs: &Path, folder: &Path) -> Result<()> {
     if !numbered.map_err(|cause| unstarted(&cause))?.success() {
         return Err(unstarted(&"its databases cannot be numbered"));
     }
-    for (database, lines) in MADE {
+    for (database, lines) in scripts() {
         let mut alone = kept.command(&programs.join("postgres"));
         // This leaves little of its log to be copied.
         let settings = ["fsync=off", "min_wal_size=2MB", "max_wal_size=2MB", "exit_on_error=on"];

@@ -25,6 +25,7 @@ mod postmasters;
 mod route;
 mod service;
 mod statuses;
+mod time_texts;
 mod web;
 pub mod worker;
 mod workers;

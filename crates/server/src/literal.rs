@@ -218,6 +218,9 @@ pub fn written(value: &ScalarValue) -> Option<String> {
             // Midnight is written as a date, for comparisons with days.
             Some(match text.strip_suffix("T00:00:00") {
                 Some(day) => format!("DATE '{day}'"),
+                None if matches!(value.data_type(), DataType::Timestamp(_, Some(_))) => {
+                    format!("TIMESTAMPTZ '{text}Z'")
+                }
                 None => format!("TIMESTAMP '{text}'"),
             })
         }

@@ -2,6 +2,7 @@
 
 mod address;
 mod client_certificate;
+mod dates;
 mod host_name;
 mod locks;
 mod maps;
@@ -21,13 +22,13 @@ use arrow::array::RecordBatch;
 use arrow::csv::WriterBuilder;
 use error::{Code, Error, Result};
 use futures::SinkExt;
-use query::{Cells, Described, ESTIMATES, FreeTable, Slice};
+use query::{Cells, Described, ESTIMATES, FIGURES, FreeTable, Slice};
 use tokio_postgres::{Client, Transaction};
 
 pub use self::address::{check_address, connect};
 use self::locks::{attempt, empty, identify};
 pub use self::maps::places;
-use self::maps::{draw, is_drawn, is_there, kind, views};
+use self::maps::{draw, is_drawn, is_there, kind, views, with_geometry};
 pub use self::recall::{pause_watch, recall, recall_from};
 pub(crate) use self::watch::watch;
 pub use query::split::quoted;
@@ -94,15 +95,16 @@ pub fn spelt(partner: &str) -> String {
 /// The role that reads a partner's schema.
 #[must_use]
 pub fn reader_of(schema: &str) -> Option<String> {
-    let partner = schema.strip_prefix(EVERYTHING).or_else(|| schema.strip_prefix(ESTIMATES))?;
+    let partner =
+        [EVERYTHING, ESTIMATES, FIGURES].into_iter().find_map(|it| schema.strip_prefix(it))?;
     Some(format!("quorate_{}", partner.strip_prefix('_')?))
 }
 
-/// The schema with the estimates from a schema of released tables: `estimates_shop` for `released_shop`.
+/// The name of a schema of estimates beside one of released tables: `figures_shop` for `figures` and `released_shop`.
 #[doc(hidden)]
 #[must_use]
-pub fn estimates_beside(released: &str) -> String {
-    released.replacen(EVERYTHING, ESTIMATES, 1)
+pub fn estimates_beside(released: &str, estimates: &str) -> String {
+    released.replacen(EVERYTHING, estimates, 1)
 }
 
 /// The schemas of the database that no copy created, and whose names begin as those of estimates do.
@@ -111,9 +113,9 @@ pub fn estimates_beside(released: &str) -> String {
 /// `M02` when the database refuses.
 #[doc(hidden)]
 pub async fn foreign_estimates(client: &Client) -> Result<Vec<String>> {
-    let foreign = "SELECT nspname::text FROM pg_namespace WHERE starts_with(nspname::text, $1) \
+    let foreign = "SELECT nspname::text FROM pg_namespace WHERE split_part(nspname::text, '_', 1) = ANY ($1) \
                    AND NOT starts_with(coalesce(obj_description(oid, 'pg_namespace'), ''), $2)";
-    let foreign = client.query(foreign, &[&ESTIMATES, &MARK]).await;
+    let foreign = client.query(foreign, &[&[ESTIMATES, FIGURES].as_slice(), &MARK]).await;
     Ok(foreign.map_err(|cause| refused(&cause))?.iter().map(|row| row.get(0)).collect())
 }
 
@@ -142,6 +144,7 @@ pub async fn copy_from(
 ) -> Result<Vec<Copied>> {
     let listed = Slice { cells: Cells::Listed, ..Slice::default() };
     let work = locks::begin(client, "1s").await?;
+    dates::prepare(&work).await?;
     let has_maps = is_there(&work).await?;
     let is_land = |it: &Table| it.about.columns.fields().iter().any(|it| is_drawn(it));
     let is_held = |it: &&Table| has_maps || !is_land(it);
@@ -149,6 +152,7 @@ pub async fn copy_from(
     let (mut copied, mut number) = (Vec::new(), 0);
     for schema in schemas {
         begin(&work, schema).await?;
+        dates::equip(&work, &schema.name).await?;
         identify(&work, &schema.name).await?;
         let mut whole = Vec::new();
         for table in schema.tables.iter().filter(is_held) {
@@ -156,7 +160,8 @@ pub async fn copy_from(
                 Some(source) => vec![source.batch(&listed, &table.about.columns)?],
                 None => table.rows.clone(),
             };
-            let filled = Table { about: table.about.clone(), rows };
+            let about = if has_maps { with_geometry(&table.about) } else { table.about.clone() };
+            let filled = Table { about, rows };
             let done = table_into(&work, schema, (number, &filled)).await?;
             whole.extend((done.state == State::Published).then_some(table));
             copied.push(done);
@@ -175,7 +180,12 @@ pub async fn copy_from(
         let schema = Schema { name: row.get(0), reader: None, tables: Vec::new() };
         identify(&work, &schema.name).await?;
         copied.extend(withdraw(&work, &schema).await?);
-        let state = if attempt(&work, &format!("DROP SCHEMA {}", quoted(&schema.name))).await? {
+        let removal = format!(
+            "{}DROP SCHEMA {}",
+            dates::without_operators(&schema.name),
+            quoted(&schema.name)
+        );
+        let state = if attempt(&work, &removal).await? {
             Some(State::Removed)
         } else {
             shut(&work, &schema.name).await?.then_some(State::Granted)
@@ -236,9 +246,6 @@ async fn table_into(
     .await?;
     let rows = send(work, &fresh, &table.rows).await?;
     let fresh = quoted(&fresh);
-    let is_there = "SELECT string_agg(attname || ' ' || format_type(atttypid, atttypmod) \
-                    || CASE WHEN attnotnull THEN ' NOT NULL' ELSE '' END, ', ' ORDER BY attnum) FROM pg_attribute WHERE attrelid = to_regclass($1) AND attnum > 0 AND NOT attisdropped";
-    let stored = work.query_one(is_there, &[&whole]).await.map_err(|it| refused(&it))?;
     // Key columns come before measures; a key is null in levels that lack its dimension.
     let keys = table.about.key_columns().take_while(|it| !is_drawn(it));
     let keys: Vec<&str> = keys.map(|it| it.name().as_str()).collect();
@@ -250,14 +257,15 @@ async fn table_into(
         format!("{} {}{known}", it.name(), kind(it))
     });
     let wanted: Vec<String> = wanted.collect();
-    let stored: Option<String> = stored.get(0);
+    let stored = stored_columns(work, &whole, &wanted, &list).await?;
     let copied = |differs| Copied {
         name: format!("{}.{name}", schema.name),
         rows,
         differs,
         state: State::Published,
     };
-    if stored.as_ref() == Some(&wanted.join(", ")) {
+    if stored.as_ref() == Some(&wanted) {
+        dates::convert(work, &schema.name, &table.about).await?;
         let other = format!(
             "SELECT EXISTS ((TABLE {fresh} EXCEPT ALL TABLE {whole}) UNION ALL (TABLE {whole} EXCEPT ALL TABLE {fresh}))"
         );
@@ -275,7 +283,11 @@ async fn table_into(
             }
         }
         let keys: Vec<String> = keys.iter().map(|it| quoted(it)).collect();
-        let (list, keys) = (list.join(", "), keys.join(", "));
+        let declared = columns.fields().iter().map(|column| {
+            let kind = dates::domain_of(name, column).unwrap_or_else(|| kind(column));
+            format!("{} {kind}", quoted(column.name()))
+        });
+        let (list, keys) = (declared.collect::<Vec<_>>().join(", "), keys.join(", "));
         let key = if are_whole { "PRIMARY KEY" } else { "UNIQUE" };
         run(work, &format!("CREATE TABLE {whole} ({list}, {key} ({keys}))")).await?;
         identify(work, &schema.name).await?;
@@ -291,6 +303,32 @@ async fn table_into(
     }
     run(work, &format!("INSERT INTO {whole} TABLE {fresh}")).await?;
     Ok(copied(true))
+}
+
+/// The columns of a stored table, written as the `wanted` ones are; `None` if there is no such table.
+///
+/// If it lacks only the last ones, it gets them from their `definitions`, so that the views of its readers stay.
+async fn stored_columns(
+    work: &Transaction<'_>,
+    table: &str,
+    wanted: &[String],
+    definitions: &[String],
+) -> Result<Option<Vec<String>>> {
+    let listed = "SELECT array_agg(attname || ' ' || format_type(coalesce(nullif(typbasetype, 0), atttypid), atttypmod) \
+                  || CASE WHEN attnotnull THEN ' NOT NULL' ELSE '' END ORDER BY attnum) \
+                  FROM pg_attribute JOIN pg_type t ON t.oid = atttypid \
+                  WHERE attrelid = to_regclass($1) AND attnum > 0 AND NOT attisdropped";
+    let stored: Option<Vec<String>> =
+        work.query_one(listed, &[&table]).await.map_err(|it| refused(&it))?.get(0);
+    if let Some(first) =
+        stored.as_ref().filter(|it| it.len() < wanted.len() && wanted.starts_with(it))
+    {
+        let additions = definitions[first.len()..].join(", ADD ");
+        if attempt(work, &format!("ALTER TABLE {table} ADD {additions}")).await? {
+            return Ok(Some(wanted.to_vec()));
+        }
+    }
+    Ok(stored)
 }
 
 /// Sends rows into an empty table, and returns their number.

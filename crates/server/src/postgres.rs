@@ -16,6 +16,7 @@ mod messages;
 mod parameters;
 pub(crate) mod questions;
 mod relay;
+mod rewrites;
 mod session;
 mod statement;
 pub(crate) mod wrong;

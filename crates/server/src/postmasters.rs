@@ -462,7 +462,8 @@ impl Postmaster {
     async fn let_in(&self, user: &str) -> Result<()> {
         let role = quoted(&role(user));
         let made = format!(
-            "CREATE ROLE {role} LOGIN; GRANT CONNECT, TEMPORARY ON DATABASE quorate, protected TO {role}"
+            "CREATE ROLE {role} LOGIN; GRANT CONNECT, TEMPORARY ON DATABASE {} TO {role}",
+            Database::names()
         );
         let own = self.own.lock().await;
         let ended = || unstarted(&"it has ended");

@@ -68,7 +68,7 @@ pub struct Service {
     /// Each partner's agreement at the last check.
     agreed: Mutex<BTreeMap<String, Option<Agreement>>>,
     /// The contents of the catalogs, and when they were refreshed.
-    shown: [tokio::sync::Mutex<Option<(Instant, Shown)>>; 2],
+    shown: tokio::sync::Mutex<BTreeMap<&'static str, (Instant, Shown)>>,
     workers: Workers,
     /// Where released tables are read over PostgreSQL's protocol, if one is installed.
     pub postmasters: Option<Postmasters>,
@@ -237,7 +237,7 @@ impl Service {
             accounts,
             agreements,
             agreed: Mutex::default(),
-            shown: Default::default(),
+            shown: tokio::sync::Mutex::default(),
             workers,
             postmasters,
             logins: Arc::new(Semaphore::new(LOGINS)),
@@ -279,10 +279,8 @@ impl Service {
 
     /// What a client program may know of a database.
     async fn shown(&'static self, database: Database) -> Result<Shown> {
-        let [released, protected] = &self.shown;
-        let shown = if database == Database::Released { released } else { protected };
-        let mut shown = shown.lock().await;
-        if let Some((seen, known)) = shown.as_ref()
+        let mut shown = self.shown.lock().await;
+        if let Some((seen, known)) = shown.get(database.name())
             && seen.elapsed() <= CATALOG_AGE
         {
             return Ok(known.clone());
@@ -294,7 +292,7 @@ impl Service {
             Ok(shown)
         });
         let seen = seen.await?;
-        *shown = Some((Instant::now(), seen.clone()));
+        shown.insert(database.name(), (Instant::now(), seen.clone()));
         Ok(seen)
     }
 

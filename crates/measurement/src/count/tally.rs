@@ -129,7 +129,7 @@ impl TallySpec {
             && rows.any(|row| self.families.iter().any(|it| it.rows.cell(row).is_some()))
     }
 
-    /// A total over those rows of one person that are in a cell. Distinct values are cells of the cohort's only family.
+    /// A total over those rows of one person that are in a cell. Distinct values and days are cells of the cohort's only family.
     pub fn total(&self, total: PersonTotal, rows: &[u64]) -> u32 {
         let seen = rows.iter().filter(|row| self.weighting.is_none_or(|it| it.is_seen(**row)));
         let passed = seen.filter_map(|row| Some((*row, self.families.first()?.rows.cell(*row)?)));
@@ -142,6 +142,8 @@ impl TallySpec {
             PersonTotal::Distinct(_) => {
                 passed.map(|(_, cell)| cell).collect::<BTreeSet<_>>().len().try_into()
             }
+            PersonTotal::FirstDay => passed.map(|(_, day)| day + 1).min().unwrap_or(0).try_into(),
+            PersonTotal::LastDay => passed.map(|(_, day)| day + 1).max().unwrap_or(0).try_into(),
         };
         found.unwrap_or(u32::MAX)
     }

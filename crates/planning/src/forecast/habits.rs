@@ -4,6 +4,8 @@ use publication::View;
 use publication::amounts::{PersonTotal, Ranges};
 use publication::dimension::Dimension;
 
+use super::sample::float;
+
 /// What people do on a day: stays in their own district, outings, hours in which their phone is seen, and visits of sites.
 pub const STAYS_AT_HOME: f64 = 1.5;
 pub const OUTINGS: f64 = 0.6;
@@ -115,16 +117,28 @@ pub fn of_lengths(view: View, lengths: &Ranges) -> Share {
     Share { at_home: within(lengths, 700.0), elsewhere: within(lengths, minutes(view)) }
 }
 
-/// Of people with so many rows on average, the share whose total is in some ranges.
-pub fn of_totals(view: View, total: PersonTotal, ranges: &Ranges, rows: f64) -> f64 {
-    within(
-        ranges,
-        match total {
-            PersonTotal::Rows => rows,
-            PersonTotal::Minutes => rows * minutes(view),
-            PersonTotal::Distinct(_) => rows.powf(0.65),
-        },
-    )
+/// Of people with so many `rows` on average on some `days` of a month, the share whose total is in some ranges.
+pub fn of_totals(view: View, total: PersonTotal, ranges: &Ranges, rows: f64, days: &[u32]) -> f64 {
+    let mean = match total {
+        PersonTotal::Rows => rows,
+        PersonTotal::Minutes => rows * minutes(view),
+        PersonTotal::Distinct(_) => rows.powf(0.65),
+        PersonTotal::FirstDay => return of_first_days(ranges, rows, days.iter()),
+        PersonTotal::LastDay => return of_first_days(ranges, rows, days.iter().rev()),
+    };
+    within(ranges, mean)
+}
+
+/// The share of people whose first row, in this order of the days, is on a day of some ranges.
+fn of_first_days<'all>(
+    ranges: &Ranges,
+    rows: f64,
+    days: impl ExactSizeIterator<Item = &'all u32>,
+) -> f64 {
+    let count = float(days.len());
+    let reached = |days: usize| reach(rows * float(days) / count) / reach(rows);
+    let wanted = days.enumerate().filter(|(_, day)| ranges.contains(**day));
+    wanted.map(|(before, _)| reached(before + 1) - reached(before)).sum()
 }
 
 /// The share of a geometric distribution from 1 on that lies in some ranges.

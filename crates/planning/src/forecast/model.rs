@@ -53,6 +53,15 @@ pub struct Model<'month> {
 impl Scope {
     /// How many of its days a cell has.
     pub fn days_of(&self, cell: &[&Part]) -> f64 {
+        float(self.days_in(cell).count())
+    }
+
+    /// Their numbers in the month.
+    pub fn days_of_month(&self, cell: &[&Part]) -> Vec<u32> {
+        self.days_in(cell).filter_map(|[day, _]| day.rsplit('-').next()?.parse().ok()).collect()
+    }
+
+    fn days_in(&self, cell: &[&Part]) -> impl Iterator<Item = &[String; 2]> {
         let has = |[day, kind]: &&[String; 2]| {
             cell.iter().all(|part| match part.dimension {
                 Dimension::Day => part.labels.contains(day),
@@ -60,7 +69,7 @@ impl Scope {
                 _ => true,
             })
         };
-        float(self.days.iter().filter(has).count())
+        self.days.iter().filter(has)
     }
 }
 

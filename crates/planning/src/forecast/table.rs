@@ -26,8 +26,7 @@ pub struct ExpectedTable {
     pub rests_on_habits: bool,
     /// The people of the groups that were asked for, or of a sample of them; the largest first.
     pub groups: Vec<f64>,
-    /// The people in any of them.
-    pub people: f64,
+
     pub groups_a_person: f64,
     /// How many groups `groups` stands for, with those in places that can have nobody.
     pub asked: f64,
@@ -139,7 +138,7 @@ impl ExpectedTable {
             rests_on_habits: own.rests_on_habits()
                 || cohorts.iter().any(|(_, rows)| rows.rests_on_habits()),
             largest: largest.map_or(0.0, |group| group.people),
-            people: scale * groups.iter().sum::<f64>() / groups_a_person,
+
             asked: float(groups.len()) / possible.max(f64::MIN_POSITIVE),
             groups,
             groups_a_person,
@@ -231,6 +230,7 @@ impl<'all> Selected<'all> {
                 total,
                 &ranges,
                 model.rows_each(&self.scope, &filters),
+                &self.scope.days_of_month(&filters),
             );
         }
         if cohort.negated { 1.0 - share } else { share }

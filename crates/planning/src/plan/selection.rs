@@ -62,6 +62,7 @@ impl PrivatePlan {
                 joint = Some(amounts::with_lengths(joint, vec!["1-".to_owned()]));
             }
             Some((PersonTotal::Distinct(dimension), _)) => rows.push(dimension),
+            Some((PersonTotal::FirstDay | PersonTotal::LastDay, _)) => rows.push(Dimension::Day),
             Some((PersonTotal::Rows, _)) | None => {}
         }
         let selection = Selection { joint, ..Selection::default() };

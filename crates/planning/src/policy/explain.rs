@@ -101,13 +101,14 @@ pub fn explain(policy: &Policy, period: Period) -> Result<String> {
 fn questions(policy: &Policy) -> Result<String> {
     let (own, reserve) = (&policy.questions, policy.reserve);
     let of_large = own.within_percent.filter(|_| own.within.is_none());
-    let of_large = of_large
-        .map(|it| format!(", or in large groups to ± {it} % for less,"))
-        .unwrap_or_default();
+    let people = own.usual(policy.floor, reserve)?.half_width_95();
+    let default = of_large.map_or_else(
+        || format!("± {people:.0} people"),
+        |percent| format!("± {percent} %, as far as a tenth of the reserve buys that,"),
+    );
     Ok(format!(
-        "Questions: counts are accurate to ± {:.0} people{of_large} unless the question says otherwise (quorate.within); ± {} at best.\n\
+        "Questions: counts are accurate to {default} unless the question says otherwise (quorate.within); ± {} at best.\n\
          A month's reserve pays for: {}.",
-        own.usual(policy.floor, reserve)?.half_width_95(),
         own.within_at_least,
         own.affordable(reserve, reserve)
     ))

@@ -108,6 +108,14 @@ impl QuestionPolicy {
         Ok(Budget { rho, delta: delta.unwrap_or(reserve.delta) })
     }
 
+    /// The most ρ that a statement without an accuracy takes of a month's reserve, where prices follow the size of its groups.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn default_at_most(&self, reserve: Budget) -> Option<Rho> {
+        self.within_percent.filter(|_| self.within.is_none())?;
+        Rho::from_nano(reserve.rho.nano() / 10).ok()
+    }
+
     /// What `left` of the reserve pays for, in words: the number of counts of people at each accuracy that may be asked
     /// for.
     #[must_use]

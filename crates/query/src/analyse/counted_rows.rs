@@ -14,6 +14,7 @@ use publication::{Cohort, Filter, JointFilter, Period, Selection, View};
 
 use super::amounts::lengths_into_joint;
 use super::canonical::canonical;
+use super::day_numbers::DayNumbers;
 use super::expression::Public;
 use super::predicate::choose;
 use super::question::{Question, check_loaded};
@@ -142,7 +143,8 @@ impl Counted {
             let own = own_zones::named(rows.of_month(period, &[], asking)?, asking)?;
             check_loaded(&own, snapshot)?;
             let mut own = canonical(&own, &asking.lists.codes);
-            if own.nothing {
+            let totals = rows.totals_in(period, asking);
+            if own.nothing || totals.values().any(BTreeSet::is_empty) {
                 question.nothing |= !negated;
                 continue;
             }
@@ -153,10 +155,8 @@ impl Counted {
                 *days = &*days & &asking.loaded(period, own.view)?;
             }
             let filter = |(dimension, bins)| Filter { dimension, bins: Vec::from_iter(bins) };
-            let total = rows
-                .totals
-                .iter()
-                .map(|(total, values)| total.within(&Ranges::of(values, TOTAL_MAX)));
+            let total =
+                totals.iter().map(|(total, values)| total.within(&Ranges::of(values, TOTAL_MAX)));
             cohorts.insert(Cohort {
                 view: own.view,
                 snapshot: snapshot.about(own.view, own.filters.get(&Dimension::Day)),
@@ -211,6 +211,19 @@ impl Rows {
             Some(values) => drop(self.totals.insert(total, values)),
         }
         Ok(())
+    }
+
+    /// The values that each total must have in the cohort of a month.
+    fn totals_in(
+        &self,
+        month: Period,
+        asking: &Asking<'_>,
+    ) -> BTreeMap<PersonTotal, BTreeSet<String>> {
+        let mut totals = self.totals.clone();
+        for (_, values) in totals.iter_mut().filter(|(total, _)| total.is_day()) {
+            *values = DayNumbers::of(asking).within(month, values);
+        }
+        totals
     }
 
     /// The same rows once for each condition on a total, since a cohort has one at most.

@@ -7,10 +7,11 @@ use datafusion::common::ScalarValue;
 use datafusion::logical_expr::expr::GroupingSet;
 use datafusion::logical_expr::{Aggregate, Expr, Operator, binary_expr, lit};
 use publication::Partition;
-use publication::amounts::{LENGTH, LENGTH_MAX, PersonTotal, Ranges, TOTAL};
+use publication::amounts::{LENGTH, LENGTH_MAX, PersonTotal, Ranges, TOTAL, total_of};
 use publication::dimension::{self, Dimension};
 
 use super::canonical::confined;
+use super::day_numbers::DayNumbers;
 use super::expression::{Public, Tabulated, common};
 use super::question::Question;
 use super::relation::Relation;
@@ -242,6 +243,19 @@ impl Groups {
             // Nobody has more different days than are loaded.
             let days = asking.loaded(question.period, question.view)?.len();
             filters.insert(TOTAL, (1..=days.max(1)).map(|it| it.to_string()).collect());
+        }
+        if [PersonTotal::FirstDay, PersonTotal::LastDay].iter().any(is_read) {
+            // A first or last day is a loaded one, and among those that the rows are confined to.
+            let (numbers, named) = (DayNumbers::of(asking), question.filters.get(&Dimension::Day));
+            let snapshot = asking.snapshot(question.period)?;
+            let views = question.selection.cohorts.iter().map(|cohort| cohort.view);
+            let days = views.chain([question.view]).flat_map(|view| snapshot.days(view));
+            let is_alone = question.selection.cohorts.iter().all(|it| total_of(it).is_some());
+            let days = days
+                .filter(|day| !is_alone || named.is_none_or(|it| it.contains(&day.to_string())));
+            let loaded: BTreeSet<String> = days.map(|day| numbers.label(day)).collect();
+            let allowed = filters.entry(TOTAL).or_insert_with(|| loaded.clone());
+            allowed.retain(|number| loaded.contains(number));
         }
         Ok(Grouped::ByValue {
             at,

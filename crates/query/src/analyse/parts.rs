@@ -35,6 +35,7 @@ const BLOCKS_MAX: usize = 8;
 
 /// An aggregate as questions.
 #[derive(Default)]
+#[expect(clippy::struct_excessive_bools, reason = "each is a fact of its own")]
 pub struct Parts {
     /// Its columns, in order.
     pub outputs: Vec<Output>,
@@ -56,6 +57,8 @@ pub struct Parts {
     factors: Vec<(usize, f64)>,
     /// Whether some groups lie in two months, and so lack their people or medians.
     pub has_split_groups: bool,
+    /// Whether some groups reach into a month that is not read, and so are left out.
+    pub has_cut_groups: bool,
 }
 
 /// Some rows, and their groups.
@@ -216,7 +219,7 @@ impl Parts {
             }
             return Ok(());
         }
-        let counted = Counted::of(&case.relation, &case.used(&numbers.summed), asking)?;
+        let mut counted = Counted::of(&case.relation, &case.used(&numbers.summed), asking)?;
         if asking.is_open {
             return Ok(());
         }
@@ -232,6 +235,12 @@ impl Parts {
         self.months_of_row.append(&mut months.of_neighbours);
         self.adds_months |= months.are_added;
         self.has_split_groups |= months.are_added && !are_sums;
+        if !months.of_cut_groups.is_empty() {
+            let days = asking.lists.held.iter().flat_map(|month| month.days());
+            let kept = days.filter(|day| !months.of_cut_groups.contains(day));
+            counted.rows.confine(Dimension::Day, kept.map(|day| day.to_string()).collect());
+            self.has_cut_groups = true;
+        }
         if months.all.is_empty() {
             months.all.insert(*self.implied.insert(asking.month()?));
         }

@@ -10,7 +10,8 @@ use arrow::datatypes::DataType;
 use datafusion::common::ScalarValue;
 use datafusion::common::tree_node::{TreeNode, TreeNodeRecursion};
 use datafusion::logical_expr::{BinaryExpr, Cast, Expr, Operator, lit};
-use jiff::civil::Date;
+use jiff::civil::{Date, Time};
+use jiff::tz::TimeZone;
 use publication::dimension::Dimension;
 
 use super::expression::Public;
@@ -211,7 +212,7 @@ impl Reader<'_> {
         let scalar = inner.as_literal().ok_or_else(wrong)?;
         let value = match (scalar, dimension) {
             (ScalarValue::Utf8(Some(text)) | ScalarValue::Utf8View(Some(text)), Dimension::Day) => {
-                whole_day(text).map(Value::Day)
+                whole_day(text, self.asking.zone).map(Value::Day)
             }
             (
                 ScalarValue::Utf8(Some(text)) | ScalarValue::Utf8View(Some(text)),
@@ -308,12 +309,16 @@ pub fn bare(expression: &Expr) -> &Expr {
 }
 
 /// A day written as a date or, as drivers send a datetime, as its midnight; not as an instant within it.
-fn whole_day(text: &str) -> Option<Date> {
-    let (date, time) = text.split_at_checked("2026-10-01".len())?;
-    let is_midnight = time.is_empty()
-        || time.starts_with(['T', ' '])
-            && time[1..].chars().all(|letter| "0:.+ Z".contains(letter));
-    date.parse::<Date>().ok().filter(|day| is_midnight && day.to_string() == date)
+///
+/// That is midnight as it is written, in any zone, or the instant at which a day begins in the operator's `zone`.
+fn whole_day(text: &str, zone: Option<&TimeZone>) -> Option<Date> {
+    let date = dates::date_part_of(text)?;
+    let time = text[date.len()..].split(['+', '-', 'Z']).next()?;
+    if time.chars().all(|letter| "T 0:.".contains(letter)) {
+        return date.parse().ok();
+    }
+    let local = zone?.to_datetime(text.parse().ok()?);
+    (local.time() == Time::midnight()).then(|| local.date())
 }
 
 /// The date of a literal that is the last second of its day, with which programs end a range.

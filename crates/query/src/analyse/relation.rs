@@ -94,7 +94,7 @@ pub enum Leaf {
     Person,
     Amount(Measure),
     Total(Measure),
-    /// The number of a person's different days, sites, categories or districts.
+    /// The number of a person's different days, sites, categories or districts, or that of their first or last day.
     DistinctValues,
     Bins(Coded),
 }
@@ -148,9 +148,10 @@ impl Relation {
                     self.membership((own.subquery.subquery, Some(*own.expr)), own.negated, asking)
                 }
                 Expr::InSubquery(own) => self.on_list(&own, asking),
-                Expr::Exists(own) => {
-                    self.membership((own.subquery.subquery, None), own.negated, asking)
-                }
+                Expr::Exists(own) => match self.any_entry(&own.subquery.subquery, asking) {
+                    Some(any) => any.map(|any| if own.negated { !any } else { any }),
+                    None => self.membership((own.subquery.subquery, None), own.negated, asking),
+                },
                 Expr::ScalarFunction(call) if call.name() == "current_date" => {
                     Ok(dates::day(asking.now))
                 }
@@ -272,8 +273,12 @@ impl Relation {
             }
             LogicalPlan::Projection(own) => self.projected(&own.input, &own.expr, asking),
             LogicalPlan::Filter(own) => {
-                let scope = self.node(&own.input, asking)?;
-                self.within(&scope, |it| it.filter(&own.predicate, asking)).map(|()| scope.columns)
+                let joined = values::joined_in_where(own, asking);
+                let (input, condition) = joined
+                    .as_ref()
+                    .map_or((&*own.input, &own.predicate), |(input, rest)| (input, rest));
+                let scope = self.node(input, asking)?;
+                self.within(&scope, |it| it.filter(condition, asking)).map(|()| scope.columns)
             }
             LogicalPlan::Join(join) => self.join(join, asking),
             LogicalPlan::Aggregate(own) if reaches_rows(plan).is_some() => {
@@ -294,7 +299,7 @@ impl Relation {
                 Err(wrong.remedy("write FROM the view JOIN (VALUES …) ON a column of codes"))
             }
             LogicalPlan::RecursiveQuery(_) => below("a recursive query", "recursive"),
-            LogicalPlan::Unnest(_) => below("UNNEST", "unnest"),
+            LogicalPlan::Unnest(_) => below("UNNEST of a calculated array", "unnest"),
             LogicalPlan::Subquery(_) => {
                 Err(subquery::below("a lateral subquery", asking.sql, "lateral"))
             }

@@ -29,6 +29,8 @@ pub struct Asking<'ask> {
     pub agreed: Option<Months>,
     /// The operator's local time, for `current_date` and `now()`.
     pub now: jiff::civil::DateTime,
+    /// The operator's time zone, in which days begin.
+    pub zone: Option<&'ask jiff::tz::TimeZone>,
     /// The requested accuracy; the policy's default when absent.
     pub within: Option<Within>,
     /// Whether conditions on parameters are accepted for any value: the columns are described, but no question is

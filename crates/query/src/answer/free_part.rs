@@ -32,7 +32,7 @@ use crate::postgres::column_names::{Names, headed};
 use crate::refusal::rule::unknown;
 use crate::refusal::uncarry;
 use crate::schema::fixed_table::Fixed;
-use crate::schema::table_description::RELEASED;
+
 use crate::schema::table_providers::{Slot, View};
 use crate::schema::view;
 use crate::split::split;
@@ -171,10 +171,7 @@ impl Work {
     /// The tables, and the views of people, which have no rows here either.
     fn catalog(&self) -> datafusion::common::Result<Arc<dyn CatalogProvider>> {
         let catalog = MemoryCatalogProvider::new();
-        let mut schemas = vec![RELEASED];
-        if self.database == Database::Protected {
-            schemas.push(PROTECTED);
-        }
+        let mut schemas = self.database.schemas().to_vec();
         schemas.extend(self.tables.iter().map(|it| it.schema.as_str()));
         schemas.sort_unstable();
         schemas.dedup();

@@ -10,6 +10,7 @@ use crate::plan::intervals::NO_INTERVALS;
 pub const NEWEST_MONTH: &str = "where no days are named, the answer is about the newest month";
 pub const SPLIT_GROUPS: &str =
     "people and medians are of one month, and NULL for a group with days of two";
+pub const CUT_GROUPS: &str = "a period that reaches into a month which is not read has no row";
 pub const PUBLISHED_ALREADY: &str = "the same groups are published already, free of charge";
 
 /// [`NO_INTERVALS`] beside other cautions.

@@ -12,7 +12,7 @@ use datafusion::sql::sqlparser::tokenizer::Token;
 use reference::Levels;
 
 use crate::parse::tokens::{MOST, Text, quoted, tokens};
-use crate::schema::table_description::ESTIMATES;
+use crate::schema::table_description::{ESTIMATES, FIGURES};
 
 const PLACE: &str = "present_in";
 
@@ -38,7 +38,7 @@ impl Source {
         let last =
             (start..text.all.len()).step_by(2).find(|at| *text.token(at + 1) != Token::Period)?;
         // Some tables of estimates have the name of a released one, but not its columns.
-        if last > start && text.name(last - 2).as_deref() == Some(ESTIMATES) {
+        if last > start && matches!(text.name(last - 2).as_deref(), Some(ESTIMATES | FIGURES)) {
             return None;
         }
         let name = text.name(last)?;

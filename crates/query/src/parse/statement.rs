@@ -152,11 +152,12 @@ fn accepted(sql: &str, statement: &Ast, mut explain: bool) -> Result<Parsed> {
     if walk(&query, &mut Samples).is_break() {
         return Err(set_operation::below("TABLESAMPLE", sql, "tablesample"));
     }
+    let names = names(&query);
+    crate::parse::written_lists::rewrite(&mut query, sql);
     if walk(&query, &mut Computed).is_break() {
         return Err(refuse(&unknown::RULE, "a table function has a function as its argument")
             .allowed("plain values, as in generate_series(1, 24)"));
     }
-    let names = names(&query);
     name_all(&mut query);
     patterns::rewrite(&mut query);
     crate::parse::percentiles::rewrite(&mut query);

@@ -36,7 +36,7 @@ pub fn pieces(sql: &str) -> Result<Vec<Piece>> {
 }
 
 /// The same for a text that is never parsed here, so that the limits of the parser do not matter.
-pub fn pieces_of_any_size(sql: &str) -> Result<Vec<Piece>> {
+fn pieces_of_any_size(sql: &str) -> Result<Vec<Piece>> {
     let dialect = PostgreSqlDialect {};
     let tokens = Tokenizer::new(&dialect, sql).with_unescape(false).tokenize_with_location();
     let tokens = tokens.map_err(|cause| {
@@ -70,6 +70,14 @@ pub fn quoted(name: &str) -> String {
 pub fn tokens(sql: &str) -> Option<Vec<Piece>> {
     let all = pieces(sql).ok()?.into_iter();
     Some(all.filter(|it| !matches!(it.0, Token::Whitespace(_))).collect())
+}
+
+/// The same of a text that only PostgreSQL parses, up to 256 kB: tokens take up to two hundred times its memory.
+pub fn tokens_of_long_text(sql: &str) -> Option<Vec<Piece>> {
+    const TEXT_MAX: usize = 256 << 10;
+    let mut all = pieces_of_any_size(Some(sql).filter(|sql| sql.len() <= TEXT_MAX)?).ok()?;
+    all.retain(|(token, _)| !matches!(token, Token::Whitespace(_)));
+    Some(all)
 }
 
 /// A statement and its tokens.

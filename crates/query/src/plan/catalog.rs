@@ -1,7 +1,7 @@
 //! The catalog of a session: views, public lists, released tables, estimates, and their descriptions.
 //!
-//! There are two databases. `quorate` contains only released tables and is free; `protected` adds the views, on which
-//! questions are charged. All catalog metadata is public.
+//! There are three databases. `figures` has only estimates and lists; `quorate` adds the released tables. Both are free.
+//! `protected` adds the views, on which questions are charged. All catalog metadata is public.
 
 use std::sync::Arc;
 
@@ -12,33 +12,97 @@ use datafusion::catalog::{
     CatalogProvider, MemoryCatalogProvider, MemorySchemaProvider, SchemaProvider, TableProvider,
 };
 use datafusion::common::Result;
+use estimator::tidy::TidyTable;
 use planning::product;
 use serde::{Deserialize, Serialize};
 
+use crate::parse::table_names::TableName;
 use crate::refusal::carry;
 use crate::released::{FreeTable, Released, product_of};
 use crate::schema::bins::Lists;
+use crate::schema::figure_lists::FigureList;
 use crate::schema::fixed_table::Fixed;
-use crate::schema::table_description::{Described, ESTIMATES, RELEASED};
+use crate::schema::table_description::{Described, ESTIMATES, FIGURES, RELEASED};
 use crate::schema::table_providers::{ListTable, PublicList, View};
 use crate::schema::view::{self, ViewSpec};
 
 /// Which statements a session may make.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "additions", non_exhaustive)]
 pub enum Database {
-    /// Released tables only.
+    /// Released tables and estimates.
     Released,
     /// Also the views of people, on which questions are charged.
     Protected,
+    /// Only estimates, and the lists of places, sites and days.
+    #[cfg(feature = "additions")]
+    Figures,
 }
 
 impl Database {
+    /// All of them.
+    pub const ALL: &[Self] = &[
+        Self::Released,
+        Self::Protected,
+        #[cfg(feature = "additions")]
+        Self::Figures,
+    ];
+
+    /// The database of a name; `quorate` for an empty one.
+    #[must_use]
+    pub fn named(name: &str) -> Option<Self> {
+        Self::ALL.iter().copied().find(|database| name.is_empty() || database.name() == name)
+    }
+
+    /// The names of all, for a message.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn names() -> String {
+        Self::ALL.iter().map(|database| database.name()).collect::<Vec<_>>().join(", ")
+    }
+
+    /// What it holds.
+    #[must_use]
+    pub const fn summary(self) -> &'static str {
+        match self {
+            Self::Released => "released tables: free",
+            Self::Protected => "views of people: questions are charged",
+            #[cfg(feature = "additions")]
+            Self::Figures => "estimates, places, sites and days: free",
+        }
+    }
+
+    /// Its schemas.
+    #[must_use]
+    pub const fn schemas(self) -> &'static [&'static str] {
+        match self {
+            Self::Released => &[RELEASED, ESTIMATES, FIGURES],
+            Self::Protected => &[RELEASED, ESTIMATES, FIGURES, PROTECTED],
+            #[cfg(feature = "additions")]
+            Self::Figures => &[FIGURES],
+        }
+    }
+
+    /// The schemas in which unqualified names are looked for, as PostgreSQL lists them.
+    #[must_use]
+    pub const fn search_path(self) -> &'static str {
+        if matches!(self, Self::Protected) { "protected, released" } else { self.default_schema() }
+    }
+
+    /// Whether it has the released tables.
+    #[must_use]
+    pub fn has_releases(self) -> bool {
+        self.schemas().contains(&RELEASED)
+    }
+
     /// Its name in every protocol.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
             Self::Released => "quorate",
             Self::Protected => "protected",
+            #[cfg(feature = "additions")]
+            Self::Figures => "figures",
         }
     }
 
@@ -48,6 +112,8 @@ impl Database {
         match self {
             Self::Released => RELEASED,
             Self::Protected => PROTECTED,
+            #[cfg(feature = "additions")]
+            Self::Figures => FIGURES,
         }
     }
 }
@@ -66,24 +132,18 @@ pub fn catalog(
     released: &Arc<Released>,
 ) -> Result<Arc<dyn CatalogProvider>> {
     let catalog = MemoryCatalogProvider::new();
-    let tables = Arc::new(ReleasedSchema { released: Arc::clone(released) });
-    catalog.register_schema(RELEASED, tables)?;
-    catalog
-        .register_schema(ESTIMATES, Arc::new(EstimatesSchema { released: Arc::clone(released) }))?;
-    if database == Database::Protected {
-        let schema = MemorySchemaProvider::new();
-        for spec in view::ALL {
-            schema.register_table(
-                spec.name.to_owned(),
-                Arc::new(View::new(spec.view, lists.codes.levels())),
-            )?;
-        }
-        for list in PublicList::ALL {
-            schema
-                .register_table(list.name().to_owned(), Arc::new(ListTable::new(list, lists)?))?;
-        }
-        let tables = ReleasedSchema { released: Arc::clone(released) };
-        catalog.register_schema(PROTECTED, Arc::new(SearchPath { schema, tables }))?;
+    for &name in database.schemas() {
+        let released = Arc::clone(released);
+        let schema: Arc<dyn SchemaProvider> = match name {
+            ESTIMATES | FIGURES => Arc::new(EstimatesSchema { name, released }),
+            _ if name == database.default_schema() => Arc::new(SearchPath {
+                schema: views_and_lists(database, lists)?,
+                tables: ReleasedSchema { released },
+                lists_tables: name == RELEASED,
+            }),
+            _ => Arc::new(ReleasedSchema { released }),
+        };
+        catalog.register_schema(name, schema)?;
     }
     let (views, released) = (Arc::new(views(database, lists)), Arc::clone(released));
     let about = About { database, catalog: Arc::new(catalog), released, views };
@@ -95,6 +155,20 @@ pub fn catalog(
     }
     whole.register_schema(INFORMATION, Arc::new(about))?;
     Ok(Arc::new(whole))
+}
+
+fn views_and_lists(database: Database, lists: &Lists) -> Result<MemorySchemaProvider> {
+    let schema = MemorySchemaProvider::new();
+    for spec in view::ALL.into_iter().filter(|_| database == Database::Protected) {
+        schema.register_table(
+            spec.name.to_owned(),
+            Arc::new(View::new(spec.view, lists.codes.levels())),
+        )?;
+    }
+    for list in PublicList::ALL {
+        schema.register_table(list.name().to_owned(), Arc::new(ListTable::new(list, lists)?))?;
+    }
+    Ok(schema)
 }
 
 /// Released tables without their rows: planning needs only columns, and PostgreSQL may compute the statement.
@@ -120,27 +194,31 @@ impl SchemaProvider for ReleasedSchema {
     }
 }
 
-/// The tables of estimates, without their rows too.
+/// The tables of `figures` or of `estimates`, without their rows too.
 #[derive(Debug)]
 struct EstimatesSchema {
+    name: &'static str,
     released: Arc<Released>,
 }
 
 #[async_trait]
 impl SchemaProvider for EstimatesSchema {
     fn table_names(&self) -> Vec<String> {
-        self.released.tidy_tables().map(|table| table.name.to_owned()).collect()
+        let tables = self.released.tidy_tables().filter(|table| table.schema == self.name);
+        let lists = FigureList::ALL.into_iter().filter(|_| self.name == FIGURES);
+        tables.map(|table| table.name.clone()).chain(lists.map(|it| it.name().to_owned())).collect()
     }
 
     async fn table(&self, name: &str) -> Result<Option<Arc<dyn TableProvider>>> {
-        let table = self.released.tidy_tables().find(|table| table.name == name);
-        Ok(table.map(|table| -> Arc<dyn TableProvider> {
-            Arc::new(Fixed::new(RecordBatch::new_empty(Described::of_estimates(table).columns)))
+        let about = TidyTable::named(self.name, name).map(Described::of_estimates);
+        let about = about.or_else(|| FigureList::named(name).map(Described::of_list));
+        Ok(about.filter(|_| self.table_exist(name)).map(|about| -> Arc<dyn TableProvider> {
+            Arc::new(Fixed::new(RecordBatch::new_empty(about.columns)))
         }))
     }
 
     fn table_exist(&self, name: &str) -> bool {
-        self.released.tidy_tables().any(|table| table.name == name)
+        self.table_names().iter().any(|known| known == name)
     }
 }
 
@@ -149,12 +227,15 @@ impl SchemaProvider for EstimatesSchema {
 struct SearchPath {
     schema: MemorySchemaProvider,
     tables: ReleasedSchema,
+    /// Whether it is the schema of these tables, too.
+    lists_tables: bool,
 }
 
 #[async_trait]
 impl SchemaProvider for SearchPath {
     fn table_names(&self) -> Vec<String> {
-        self.schema.table_names()
+        let tables = self.lists_tables.then(|| self.tables.table_names());
+        [tables.unwrap_or_default(), self.schema.table_names()].concat()
     }
 
     async fn table(&self, name: &str) -> Result<Option<Arc<dyn TableProvider>>> {
@@ -203,7 +284,7 @@ impl SchemaProvider for About {
     }
 
     async fn table(&self, name: &str) -> Result<Option<Arc<dyn TableProvider>>> {
-        let described = described(&self.views, &self.released)?;
+        let described = described(self.database, &self.views, &self.released)?;
         Ok(match name {
             "tables" => Some(self.tables(&described)?),
             "columns" => Some(self.columns(&described)?),
@@ -216,12 +297,26 @@ impl SchemaProvider for About {
     }
 }
 
-/// Whether a name without a schema may be a table: a product, a view or a public list.
+/// Whether a name without a schema may be a table: a product, a view, estimates or a public list.
 #[must_use]
 pub fn may_be_table(name: &str) -> bool {
     product::named(product_of(name)).is_ok()
         || view::ALL.iter().any(|it| it.name == name)
         || PublicList::ALL.iter().any(|it| it.name() == name)
+        || FigureList::named(name).is_some()
+        || TidyTable::named(FIGURES, name).is_some()
+}
+
+/// The columns with texts of days or periods that a table may have.
+pub fn text_columns(table: &TableName) -> &'static [&'static str] {
+    match table.schema.as_deref() {
+        Some(ESTIMATES) => &["period", "against"],
+        Some(RELEASED) | None if product::named(product_of(&table.name)).is_ok() => {
+            &["period", "day"]
+        }
+        None if TidyTable::named(ESTIMATES, &table.name).is_some() => &["period"],
+        _ => &[],
+    }
 }
 
 /// The rows of the public list with this name, if there is one.
@@ -236,20 +331,24 @@ pub fn list(name: &str, lists: &Lists) -> Result<Option<Fixed>> {
 /// The views and public lists of a database.
 #[must_use]
 pub fn views(database: Database, lists: &Lists) -> Vec<Described> {
-    if database == Database::Released {
-        return Vec::new();
-    }
-    let views = view::ALL.into_iter().map(|it| of_view(it, lists));
-    views.chain(PublicList::ALL.into_iter().map(of_list)).collect()
+    let views = view::ALL.into_iter().filter(|_| database == Database::Protected);
+    let public = PublicList::ALL.into_iter().filter(|_| database.has_releases());
+    let public = public.map(|list| of_list(list, database.default_schema()));
+    views.map(|spec| of_view(spec, lists)).chain(public).collect()
 }
 
 /// Every table: released ones, those of estimates, then these `views`.
 ///
 /// # Errors
 /// A wrapped fault when a release differs from what was published.
-pub fn described(views: &[Described], released: &Released) -> Result<Vec<Described>> {
-    let tables = released.free_tables(|_| true).map_err(carry)?;
-    let estimates = released.tidy_tables().map(Described::of_estimates);
+pub fn described(
+    database: Database,
+    views: &[Described],
+    released: &Released,
+) -> Result<Vec<Described>> {
+    let tables = released.free_tables(|_| database.has_releases()).map_err(carry)?;
+    let estimates =
+        released.described_estimates().filter(|it| database.schemas().contains(&it.schema));
     Ok(tables
         .into_iter()
         .map(|it| it.about)
@@ -324,7 +423,7 @@ fn of_view(spec: &ViewSpec, lists: &Lists) -> Described {
     }
 }
 
-fn of_list(list: PublicList) -> Described {
+fn of_list(list: PublicList, schema: &'static str) -> Described {
     let fields = list.columns().iter().map(|(name, _)| Field::new(*name, DataType::Utf8, true));
     let (summary, comments): (_, &[&str]) = match list {
         PublicList::Area => (
@@ -348,7 +447,7 @@ fn of_list(list: PublicList) -> Described {
         ),
     };
     Described {
-        schema: PROTECTED,
+        schema,
         name: list.name().to_owned(),
         summary: summary.to_owned(),
         columns: Arc::new(Schema::new(fields.collect::<Vec<_>>())),

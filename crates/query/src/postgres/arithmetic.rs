@@ -40,7 +40,7 @@ use crate::postgres::differing_plans::{
     check_alike, check_bound, check_null, check_pattern, exact_percentile,
 };
 use crate::postgres::null_lists::{dimensions, with_null};
-use crate::schema::dates::with_released_days;
+use crate::postgres::time_comparisons::with_dates_compared;
 
 /// Marks a column whose integers come from a sum: `numeric` in PostgreSQL.
 const SUM: &str = "sum";
@@ -56,7 +56,7 @@ pub fn mark_of_sum() -> HashMap<String, String> {
 /// # Errors
 /// The planner's error when a node cannot be rebuilt; an error for unsupported constructs.
 pub fn as_postgresql(plan: LogicalPlan) -> Result<LogicalPlan> {
-    let plan = rewritten(plan)?.data;
+    let plan = rewritten(with_dates_compared(plan)?)?.data;
     // Columns get their final types now: clients decode values by the announced type.
     let plan = Analyzer::new().execute_and_check(plan, &ConfigOptions::default(), |_, _| {})?;
     written(plan).map(|it| it.data)
@@ -94,12 +94,8 @@ fn rewritten(plan: LogicalPlan) -> Result<Transformed<LogicalPlan>> {
             }
             Ok(TreeNodeRecursion::Continue)
         })?;
-        let own = expression.transform_up(|it| {
-            with_released_days(it, &below.schema)
-                .transform_data(|it| below.other(it))?
-                .transform_data(|it| Ok(with_null(it)))
-        })?;
-
+        let own = expression
+            .transform_up(|it| below.other(it)?.transform_data(|it| Ok(with_null(it))))?;
         let own = own.update_data(|it| name.restore(it));
         if !has_columns || matches!(own.data, Expr::Column(_)) || !below.is_sum(&own.data) {
             return Ok(own);
@@ -230,13 +226,6 @@ impl Below {
     /// Operands of a comparison: values that are `numeric` in PostgreSQL compare by their decimal digits, so that 0.1 +
     /// 0.2 is 0.3.
     fn compared<const N: usize>(&self, all: [Expr; N]) -> Transformed<[Expr; N]> {
-        // The `day` of a released table is a text, which is `all` where a level is not by day.
-        let is_day = |it: &Expr| it.try_as_col().is_some() && self.kind(it).is_string();
-        if all.iter().any(is_day) && all.iter().any(|it| self.kind(it).is_temporal()) {
-            return Transformed::yes(
-                all.map(|it| if is_day(&it) { nullif(it, lit(publication::ALL)) } else { it }),
-            );
-        }
         let is_computed = |it: &Expr| {
             self.kind(it).is_floating() && !matches!(it, Expr::Literal(..) | Expr::Column(_))
         };

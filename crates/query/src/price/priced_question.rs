@@ -21,10 +21,30 @@ pub struct Planned {
     pub about: Vec<String>,
     /// Whether no group is expected to be published at its default price.
     pub is_hopeless: bool,
+    /// How it may be measured again; none unless it is to be paid for at the default price.
+    pub steps: Option<Steps>,
     /// What a session recognises its repeats by.
     pub identity: Option<blake3::Hash>,
     /// Its stored answer, once found; it does not change afterwards.
     pub stands: OnceLock<(Publication, Readings)>,
+}
+
+/// Where a default question stands among its prices, each of which is the policy's, halved so often.
+#[derive(Clone, Copy, Debug)]
+pub struct Steps {
+    pub halvings: u32,
+    /// A cheaper price that is tried first, because the forecast is a guess.
+    pub pilot: Option<u32>,
+    /// The price that the forecast asks for.
+    pub expected: u32,
+    /// The dearest price for narrower intervals, and that for any figure at all.
+    pub least_for_accuracy: u32,
+    pub least_for_a_figure: u32,
+    /// The error above which this step has gained less than half of what it should have.
+    pub stalls_at: f64,
+    /// The ρ of its steps up to this one, and the most for all of them, in billionths.
+    pub spent: u64,
+    pub allowance: u64,
 }
 
 impl Planned {

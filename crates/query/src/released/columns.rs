@@ -161,7 +161,9 @@ pub(super) fn summary(column: &str) -> &'static str {
         "release" => "id of the release",
         "superseded" => "whether a later release of the month replaced it",
         "level" => "the table of the release that the row belongs to",
-        "people" => "distinct customers, with noise, 50 or more; NULL where not published",
+        "people" => {
+            "distinct customers who were seen, with noise, 50 or more; NULL where not published"
+        }
         "metric" => "what the value is, e.g. net_reach",
         "value" => {
             "computed from published cells; shares are 0 to 1; NULL where a cell that it needs is hidden"

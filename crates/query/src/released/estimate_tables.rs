@@ -1,20 +1,26 @@
-//! The schema `estimates`: which of the estimator's tidy tables a reader has, and which products they are read under.
+//! The schemas `figures` and `estimates`: which of the estimator's tidy tables a reader has, and which products they are read under.
 //!
 //! Listing and describing them reads no row.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use arrow::datatypes::{DataType, Field, Schema};
 
 use estimator::tidy::{Column, Kind, TABLES, TidyTable};
 use estimator::{Measure, Request};
+use publication::Period;
 
 use super::Released;
 use super::estimates::TidyRows;
 use super::free_table::{Contents, FreeTable};
+use super::lists::ListRows;
 use crate::error::Result;
+use crate::parse::table_names::{TableName, table_names};
+use crate::schema::bins::Lists;
+use crate::schema::figure_lists::FigureList;
 use crate::schema::fixed_table::Fixed;
-use crate::schema::table_description::{Described, ESTIMATES};
+use crate::schema::table_description::{Described, ESTIMATES, FIGURES};
 
 impl Released {
     /// The tables whose measure has a release, whether or not the reader may read it.
@@ -52,13 +58,43 @@ impl Released {
         self.with_sources(&tables.collect::<Vec<_>>())
     }
 
-    /// The rows of the table of estimates with that name; `None` if there is no such table.
-    pub(crate) fn estimates(&self, name: &str) -> Result<Option<Fixed>> {
-        let named: Vec<_> = self.tidy_tables().filter(|table| table.name == name).collect();
-        self.with_sources(&named)?.pop().map(|table| table.packed(&self.tables)).transpose()
+    /// The rows of a table of estimates or of a list beside them; `None` if there is no such table.
+    pub(crate) fn estimates(
+        &self,
+        schema: &str,
+        name: &str,
+        lists: &Lists,
+    ) -> Result<Option<Fixed>> {
+        let named = self.tidy_tables().filter(|table| table.schema == schema && table.name == name);
+        let table = match FigureList::named(name) {
+            Some(list) => Some(self.list(list, lists)),
+            None => self.with_sources(&named.collect::<Vec<_>>())?.pop(),
+        };
+        table.map(|table| table.packed(&self.tables)).transpose()
     }
 
-    fn with_sources(&self, tables: &[&'static TidyTable]) -> Result<Vec<FreeTable>> {
+    /// One list for this reader; no row is computed.
+    pub(crate) fn list(&self, list: FigureList, lists: &Lists) -> FreeTable {
+        let open = self.published.iter().filter(|(product, _)| self.is_open(product));
+        let releases = open.flat_map(|(_, releases)| releases);
+        let months: BTreeSet<Period> = releases.filter_map(|it| it.period.parse().ok()).collect();
+        let rows = ListRows::new(list, lists, Vec::from_iter(months), &self.facts);
+        FreeTable {
+            about: Described::of_list(list),
+            has_primary_key: true,
+            contents: Contents::Computed(Arc::new(rows), Arc::clone(&self.tables)),
+            parts: Arc::default(),
+            reader: Arc::default(),
+        }
+    }
+
+    /// The tables of both schemas, whether or not the reader may read them.
+    pub(crate) fn described_estimates(&self) -> impl Iterator<Item = Described> {
+        let lists = FigureList::ALL.into_iter().map(Described::of_list);
+        self.tidy_tables().map(Described::of_estimates).chain(lists)
+    }
+
+    pub(super) fn with_sources(&self, tables: &[&'static TidyTable]) -> Result<Vec<FreeTable>> {
         let mut products: Vec<&'static str> =
             tables.iter().flat_map(|table| table.measure.products()).collect();
         products.sort_unstable();
@@ -94,20 +130,19 @@ impl Released {
     }
 }
 
-/// The tables of estimates that a text names with their schema. It is not parsed, so a literal or a comment counts too.
+/// The tables of estimates that a text names, where a name without a schema is looked for in `default_schema` first.
+///
+/// A session may have another search path, so any other name that no product has counts too.
 #[doc(hidden)]
 #[must_use]
-pub fn estimates_named_in(text: &str) -> Vec<&'static TidyTable> {
-    let text = text.to_ascii_lowercase();
-    let name_after = |rest: &str| {
-        let is_padding = |character: char| character == '"' || character.is_whitespace();
-        let rest = rest.trim_start_matches(is_padding).strip_prefix('.')?;
-        let mut words = rest
-            .trim_start_matches(is_padding)
-            .split(|character: char| !character.is_alphanumeric() && character != '_');
-        TidyTable::named(words.next()?)
+pub fn estimates_named_in(text: &str, default_schema: &str) -> Vec<&'static TidyTable> {
+    let of_estimates = |table: TableName| match table.schema {
+        Some(schema) => TidyTable::named(&schema, &table.name),
+        None if default_schema == FIGURES => TidyTable::named(FIGURES, &table.name),
+        None if planning::product::named(&table.name).is_ok() => None,
+        None => [ESTIMATES, FIGURES].into_iter().find_map(|it| TidyTable::named(it, &table.name)),
     };
-    text.split(ESTIMATES).skip(1).filter_map(name_after).collect()
+    table_names(text).into_iter().filter_map(of_estimates).collect()
 }
 
 impl Described {
@@ -124,9 +159,14 @@ impl Described {
         };
         let columns = table.columns();
         Self {
-            schema: ESTIMATES,
-            name: table.name.to_owned(),
-            summary: format!("estimates of {}: {}", table.measure.name, table.summary),
+            schema: table.schema,
+            name: table.name.clone(),
+            summary: match &table.source {
+                None => format!("estimates of {}: {}", table.measure.name, table.summary()),
+                Some(source) => {
+                    format!("the published rows of {FIGURES}.{source}: {}", table.summary())
+                }
+            },
             columns: Arc::new(Schema::new(columns.iter().map(field).collect::<Vec<_>>())),
             comments: columns.iter().map(|column| column.summary.to_owned()).collect(),
         }
@@ -138,12 +178,25 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_table_of_estimates_is_named_only_with_its_schema() {
-        let named = |text| -> Vec<&str> {
-            estimates_named_in(text).into_iter().map(|table| table.name).collect()
+    fn a_bare_name_is_of_estimates_unless_a_product_has_it() {
+        let named = |text, default_schema| -> Vec<String> {
+            let tables = estimates_named_in(text, default_schema).into_iter();
+            tables.map(|table| format!("{}.{}", table.schema, table.name)).collect()
         };
-        assert_eq!(named("SELECT visits FROM estimates.visits_by_week"), ["visits_by_week"]);
-        assert_eq!(named("TABLE \"estimates\" . \"trips\", ESTIMATES.Visits"), ["trips", "visits"]);
-        assert!(named("SELECT 1 AS estimates FROM residents, estimates.nothing").is_empty());
+        let text =
+            "SELECT visitors FROM residents, visits, \"estimates\" . Trips, estimates.nothing";
+        assert_eq!(named(text, "released"), ["estimates.visits", "estimates.trips"]);
+        assert_eq!(
+            named(text, FIGURES),
+            ["figures.residents", "figures.visits", "estimates.trips"]
+        );
+    }
+
+    #[test]
+    fn no_table_has_the_name_of_a_list_or_of_a_view_of_people() {
+        for table in TABLES.iter() {
+            assert!(crate::view::named(&table.name).is_none(), "{}", table.name);
+            assert!(FigureList::named(&table.name).is_none(), "{}", table.name);
+        }
     }
 }

@@ -11,6 +11,7 @@ use arrow::array::{Array, AsArray, RecordBatch};
 use arrow::datatypes::{Schema, SchemaRef};
 use bytes::Bytes;
 use error::Code;
+use estimator::tidy::Row;
 use publication::Period;
 use publication::baselines::first_day_searched;
 use publication::combined::windows;
@@ -22,6 +23,7 @@ use super::cache::Tables;
 use super::columns::{NAME_SUFFIX, level_names};
 use super::combined;
 use super::estimates::TidyRows;
+use super::lists::ListRows;
 use super::part::Part;
 use crate::error::{Error, Result};
 use crate::schema::dim_area::Placed;
@@ -53,6 +55,8 @@ pub(super) enum Contents {
     /// Weeks, quarters and years, which take the place of months.
     Combined,
     List(Fixed),
+    /// A list of the schema `figures`, and the cache of its rows.
+    Computed(Arc<ListRows>, Arc<Tables>),
     /// It has no parts of its own: each month is made from releases of several products.
     Estimates(Arc<TidyRows>),
 }
@@ -140,7 +144,7 @@ impl FreeTable {
                 Contents::Cells | Contents::Level(_) | Contents::Metrics(_) => {
                     vec![part.listed.period.clone()]
                 }
-                Contents::List(_) | Contents::Estimates(_) => Vec::new(),
+                Contents::List(_) | Contents::Computed(..) | Contents::Estimates(_) => Vec::new(),
             };
             periods.into_iter().map(move |period| (part, period))
         })
@@ -189,6 +193,11 @@ impl FreeTable {
             month.version += list.digest().map_err(unwritten)?;
             month.published = u64::try_from(list.rows().num_rows()).unwrap_or(u64::MAX);
         }
+        if let Contents::Computed(list, _) = &self.contents {
+            let month = months.entry(None).or_default();
+            month.version = list.version();
+            month.published = u64::try_from(list.expected_rows()).unwrap_or(u64::MAX);
+        }
         if let Contents::Estimates(rows) = &self.contents {
             for period in rows.months() {
                 let month = months.entry(Some(period.to_owned())).or_default();
@@ -224,7 +233,7 @@ impl FreeTable {
                 }
                 Contents::Combined => files.manifest.cells_released,
                 Contents::Metrics(_) => files.metrics_estimate(),
-                Contents::List(_) | Contents::Estimates(_) => 0,
+                Contents::List(_) | Contents::Computed(..) | Contents::Estimates(_) => 0,
             };
         }
         let columns: Vec<&String> =
@@ -297,7 +306,18 @@ impl FreeTable {
         let (level, cells) = match &self.contents {
             Contents::Cells => (slice.level.as_deref(), slice.cells),
             Contents::List(list) => return scan_list(list.rows(), columns, take),
-            Contents::Estimates(rows) => return self.scan_estimates(rows, slice, columns, take),
+            Contents::Computed(list, cache) => {
+                return self.scan_computed(cache, |_| Ok(list.rows()), slice, columns, take);
+            }
+            Contents::Estimates(rows) => {
+                return self.scan_computed(
+                    &rows.cache,
+                    |month| rows.computed(month),
+                    slice,
+                    columns,
+                    take,
+                );
+            }
             Contents::Level(level) => (Some(level.as_str()), Cells::Published),
             Contents::Metrics(_) | Contents::Combined => (None, Cells::Published),
         };
@@ -323,16 +343,29 @@ impl FreeTable {
         Ok(())
     }
 
-    fn scan_estimates(
+    /// Scans rows that are computed month by month. They are cached, because PostgreSQL scans a table for each statement.
+    fn scan_computed(
         &self,
-        rows: &TidyRows,
+        cache: &Tables,
+        rows_of: impl Fn(&str) -> Result<Vec<Row>>,
         slice: &Slice,
         columns: &Schema,
         take: TakeRow<'_>,
     ) -> Result<()> {
-        for (month, TableMonth { version, .. }) in self.months()? {
-            if slice.month.is_none() || slice.month == month {
-                rows.scan(&month.unwrap_or_default(), &version, columns, take)?;
+        let fields = columns.fields().iter();
+        let positions: Vec<Option<usize>> =
+            fields.map(|field| self.about.columns.index_of(field.name()).ok()).collect();
+        let months = self.months()?.into_iter();
+        for (month, about) in
+            months.filter(|(month, _)| slice.month.is_none() || slice.month == *month)
+        {
+            let cached = cache.packed(&format!("{} as texts", about.version), || {
+                let rows = rows_of(month.as_deref().unwrap_or_default())?;
+                Ok(serde_json::to_vec(&rows).map_err(unwritten)?.into())
+            })?;
+            for row in serde_json::from_slice::<Vec<Row>>(&cached).map_err(unwritten)? {
+                let text = |position: &Option<usize>| row.get((*position)?)?.as_deref();
+                take(&positions.iter().map(text).collect::<Vec<_>>())?;
             }
         }
         Ok(())

@@ -1,17 +1,13 @@
-//! Today's date in a question, the days of released tables, and `to_char` of a date with PostgreSQL's patterns. Source: PostgreSQL 16, 9.8 (data type formatting functions).
+//! Today's date in a question, and `to_char` of a date with PostgreSQL's patterns. Source: PostgreSQL 16, 9.8 (data type formatting functions).
 
 use std::sync::Arc;
 
 use arrow::array::{ArrayRef, AsArray, StringArray};
 use arrow::compute::cast;
-use arrow::datatypes::{DataType, Date32Type, TimeUnit};
-use datafusion::common::tree_node::Transformed;
-use datafusion::common::{DFSchema, Result, ScalarValue, exec_datafusion_err, exec_err};
-use datafusion::functions::core::expr_fn::nullif;
+use arrow::datatypes::{DataType, Date32Type};
+use datafusion::common::{Result, ScalarValue, exec_datafusion_err, exec_err};
 use datafusion::functions::utils::make_scalar_function;
-use datafusion::logical_expr::{
-    Cast, Expr, ExprSchemable, ScalarUDF, Signature, SimpleScalarUDF, Volatility, lit,
-};
+use datafusion::logical_expr::{Expr, ScalarUDF, Signature, SimpleScalarUDF, Volatility, lit};
 use jiff::Span;
 use jiff::civil::{Date, DateTime};
 
@@ -61,28 +57,11 @@ pub fn to_char() -> ScalarUDF {
         .into()
 }
 
-/// Gives the functions of dates the `day` of a released table as a date. It is a text, and `all` where a level is not by day.
-pub fn with_released_days(expression: Expr, schema: &DFSchema) -> Transformed<Expr> {
-    let is_day = |it: &Expr| {
-        it.try_as_col().is_some_and(|column| column.name == "day")
-            && it.get_type(schema).is_ok_and(|kind| kind.is_string())
-    };
-    match expression {
-        Expr::ScalarFunction(mut call)
-            if ["to_char", "date_trunc", "date_part"].contains(&call.name())
-                && call.args.iter().any(is_day) =>
-        {
-            for day in call.args.iter_mut().filter(|it| is_day(it)) {
-                let text = nullif(day.clone(), lit(publication::ALL));
-                *day = Expr::Cast(Cast::new(
-                    text.into(),
-                    DataType::Timestamp(TimeUnit::Nanosecond, None),
-                ));
-            }
-            Transformed::yes(Expr::ScalarFunction(call))
-        }
-        other => Transformed::no(other),
-    }
+/// The date of a text such as `2026-10-05` or `2026-10-05T08:00:00Z`, as it is written.
+pub fn date_part_of(text: &str) -> Option<&str> {
+    let (date, time) = text.split_at_checked("2026-10-05".len())?;
+    let is_date = date.replace(|letter: char| letter.is_ascii_digit(), "0") == "0000-00-00";
+    (is_date && (time.is_empty() || time.starts_with(['T', ' ']))).then_some(date)
 }
 
 /// The day from which Arrow counts.

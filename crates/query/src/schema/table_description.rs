@@ -2,13 +2,12 @@
 
 use arrow::datatypes::{FieldRef, SchemaRef};
 use estimator::tidy::TidyTable;
+pub use estimator::tidy::{ESTIMATES, FIGURES};
+
+use super::figure_lists::FigureList;
 
 /// The schema of released tables.
 pub const RELEASED: &str = "released";
-
-/// The schema of the estimates that are made from them.
-#[doc(hidden)]
-pub const ESTIMATES: &str = "estimates";
 
 /// A table that a statement may name.
 #[derive(Clone, Debug)]
@@ -29,8 +28,11 @@ impl Described {
     /// The columns before its figures, which tell its rows apart.
     #[doc(hidden)]
     pub fn key_columns(&self) -> impl Iterator<Item = &FieldRef> {
-        let tidy = TidyTable::named(&self.name).filter(|_| self.schema == ESTIMATES);
-        let first_figure = tidy.map_or("people", |table| table.measure.name);
+        let first_figure = match TidyTable::named(self.schema, &self.name) {
+            Some(table) => table.measure.name,
+            None if self.schema == FIGURES => FigureList::first_fact(&self.name),
+            None => "people",
+        };
         self.columns.fields().iter().take_while(move |field| field.name() != first_figure)
     }
 }

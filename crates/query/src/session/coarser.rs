@@ -65,7 +65,7 @@ impl QuerySession<'_> {
             decision.check_places(places, &self.context.lists)?;
         }
         let [planned] = &mut decision.questions[..] else { return Ok(false) };
-        let forecast = self.price_by_forecast(planned, figures)?;
+        let forecast = self.price_by_forecast(planned, figures, self.default_allowance())?;
         Ok(!planned.asked.question.nothing && planned.headroom(&forecast)? >= LIKELY)
     }
 }

@@ -8,7 +8,7 @@ use publication::dimension::Dimension;
 
 use super::QuerySession;
 use crate::error::{Error, Result};
-use crate::released::Estimated;
+use crate::released::{Estimated, MapRequest};
 
 impl QuerySession<'_> {
     /// The estimates for fields such as `measure=visits` and `place=LU1`.
@@ -29,6 +29,23 @@ impl QuerySession<'_> {
         let (readable, notices) =
             (released.readable(&products)?, released.notices_behind([request.measure]));
         Estimated::of(&Estimator::new(&readable)?, &request, notices)
+    }
+
+    /// Places as GeoJSON, for fields such as `kind=district` and `measure=visits`.
+    ///
+    /// # Errors
+    /// As [`Self::estimate`]. A place outside the agreement has no figure.
+    #[doc(hidden)]
+    pub fn map(&self, fields: &[(String, String)]) -> Result<serde_json::Value> {
+        self.run.allow(&self.partner, &Use::default())?;
+        let (request, released) = (MapRequest::of(fields)?, &self.planner.released);
+        let measure = request.table.map(|table| table.measure);
+        let products =
+            measure.map(|it| released.products_behind(&Request::new(it))).unwrap_or_default();
+        self.run.allow(&self.partner, &Use { products: &products, ..Use::default() })?;
+        let mut map = released.map(&request, &self.context.lists)?;
+        map["notices"] = released.notices_behind(measure).into();
+        Ok(map)
     }
 
     /// The estimates that stand beside the columns of a release, from all that the partner may read.

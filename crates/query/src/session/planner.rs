@@ -33,7 +33,7 @@ use crate::analyse::parts::Parts;
 use crate::analyse::question::{Asked, Question, check_loaded};
 use crate::analyse::statement_inputs::Asking;
 use crate::answer::free_part::{Named, Work};
-use crate::answer::notices::{NEWEST_MONTH, PUBLISHED_ALREADY, SPLIT_GROUPS};
+use crate::answer::notices::{CUT_GROUPS, NEWEST_MONTH, PUBLISHED_ALREADY, SPLIT_GROUPS};
 use crate::answer::suppression_notices::about;
 use crate::error::{Error, Result};
 use crate::parse::statement::{Parsed, parse};
@@ -55,8 +55,9 @@ use crate::refusal::rule::{size, unknown};
 use crate::refusal::{refuse, uncarry};
 use crate::released::{FreeTable, Released, product_of};
 use crate::schema::bins::Lists;
-use crate::schema::table_description::{Described, ESTIMATES, RELEASED};
-use crate::schema::table_providers::fixed_rows;
+use crate::schema::figure_lists::FigureList;
+use crate::schema::table_description::{Described, ESTIMATES, FIGURES, RELEASED};
+use crate::schema::table_providers::{fixed_rows, public_list};
 use crate::split::{slot, split, with_outer_days};
 use planning::forecast::PublicFigures;
 
@@ -191,7 +192,7 @@ impl<'run> Planner<'run> {
         let plan = self.runtime.block_on(plan)?;
         let (mut all, mut slots, mut implied) = (Vec::new(), Vec::new(), None);
         let (mut months_of_rows, mut has_undated_customers) = (BTreeSet::new(), false);
-        let (mut facts, mut has_split_groups) = (Vec::new(), false);
+        let (mut facts, mut remarks_on_groups) = (Vec::new(), BTreeSet::new());
         let free = split(plan, sql, &mut |aggregate| {
             let parts = Parts::of(aggregate, &asking)?;
             let slot = slot(aggregate, &parts);
@@ -210,7 +211,8 @@ impl<'run> Planner<'run> {
             all.extend(parts.questions.into_iter().map(|it| (it, slots.len())));
             slots.push(slot.schema());
             facts.push(parts.facts);
-            has_split_groups |= parts.has_split_groups;
+            remarks_on_groups.extend(parts.has_split_groups.then_some(SPLIT_GROUPS));
+            remarks_on_groups.extend(parts.has_cut_groups.then_some(CUT_GROUPS));
             if all.len() > QUESTIONS_MAX {
                 return Err(size::too_much("questions", QUESTIONS_MAX));
             }
@@ -241,11 +243,11 @@ impl<'run> Planner<'run> {
         let paid = questions.iter().filter(|it| !it.asked.question.nothing);
         let mut notes: Vec<String> =
             warnings.chain(paid.filter_map(|it| self.for_nothing(&it.priced.plan))).collect();
-        let measures: Vec<_> = measures_of(&tables).collect();
-        notes.extend(self.released.notices_behind(measures.iter().copied()));
-        let behind = measures
-            .iter()
-            .flat_map(|measure| self.released.products_behind(&estimator::Request::new(measure)));
+        let estimates: Vec<_> =
+            tables.iter().filter_map(|it| TidyTable::named(&it.schema, &it.name)).collect();
+        notes.extend(self.released.notices_of(&estimates, &sql));
+        let requests = estimates.iter().map(|table| estimator::Request::new(table.measure));
+        let behind = requests.flat_map(|request| self.released.products_behind(&request));
         products.extend(behind.map(str::to_owned));
         // Questions about the same groups have the same notice; show it once.
         notes.dedup();
@@ -254,7 +256,7 @@ impl<'run> Planner<'run> {
         let implied = implied.filter(|_| period.is_none() && asking.lists.held.len() > 1);
         notes.extend(implied.map(|it| format!("{NEWEST_MONTH}, {it}")));
         notes.extend(
-            changed_lists.into_iter().chain(has_split_groups.then(|| SPLIT_GROUPS.to_owned())),
+            changed_lists.into_iter().chain(remarks_on_groups.into_iter().map(str::to_owned)),
         );
         notes.extend(lacks_intervals.then(|| NO_INTERVALS.to_owned()));
         let names = parsed.names.clone();
@@ -290,6 +292,7 @@ impl<'run> Planner<'run> {
             canonical,
             about,
             is_hopeless: false,
+            steps: None,
             identity: None,
             stands: OnceLock::new(),
         })
@@ -380,7 +383,9 @@ impl<'run> Planner<'run> {
     pub(crate) fn with_rows(&self, tables: &[Named]) -> Result<Vec<Named>> {
         let filled = |it: &Named| {
             let rows = match it.schema.as_str() {
-                ESTIMATES => self.released.estimates(&it.name)?,
+                ESTIMATES | FIGURES => {
+                    self.released.estimates(&it.schema, &it.name, &self.context.lists)?
+                }
                 _ => self.released.table(&it.name)?,
             };
             let rows = rows.unwrap_or_else(|| it.rows.clone());
@@ -497,6 +502,7 @@ impl<'run> Planner<'run> {
             period: self.period,
             agreed: self.agreed,
             now: self.clock.map(|(clock, zone)| zone.to_datetime(clock.now())).unwrap_or_default(),
+            zone: self.clock.map(|(_, zone)| zone),
             within: self.within.or(self.policy.questions.within),
             is_open: false,
         }
@@ -508,7 +514,8 @@ impl<'run> Planner<'run> {
         let mut products = BTreeSet::new();
         let walked = free.apply_with_subqueries(|plan| {
             if let LogicalPlan::TableScan(scan) = plan
-                && scan.table_name.schema() != Some(ESTIMATES)
+                && ![ESTIMATES, FIGURES].contains(&scan.table_name.schema().unwrap_or(default))
+ && public_list(&scan.source).is_none()
                 // The search path finds a released table without its schema too.
                 && (scan.table_name.schema().unwrap_or(default) == RELEASED
                     || planning::product::named(product_of(scan.table_name.table())).is_ok()
@@ -528,7 +535,8 @@ impl<'run> Planner<'run> {
     /// # Errors
     /// A fault when a release differs from what was published.
     pub fn described(&self) -> Result<Vec<Described>> {
-        catalog::described(&self.views(), &self.released).map_err(|cause| uncarry(&cause))
+        catalog::described(self.database, &self.views(), &self.released)
+            .map_err(|cause| uncarry(&cause))
     }
 
     /// The views and public lists among those tables.
@@ -542,9 +550,10 @@ impl<'run> Planner<'run> {
     /// # Errors
     /// A fault when a release differs from what was published.
     pub(crate) fn free(&self) -> Result<FreeCatalog> {
-        let (mut tables, mut views) =
-            (self.released.free_tables(|it| self.released.is_open(it))?, Vec::new());
-        tables.extend(self.released.estimate_tables()?);
+        let is_wanted =
+            |product: &str| self.database.has_releases() && self.released.is_open(product);
+        let (mut tables, mut views) = (self.released.free_tables(is_wanted)?, Vec::new());
+        tables.extend(self.estimates_and_lists()?);
         for about in self.views() {
             match catalog::list(&about.name, &self.context.lists)
                 .map_err(|cause| uncarry(&cause))?
@@ -556,19 +565,27 @@ impl<'run> Planner<'run> {
         Ok(FreeCatalog { tables, views })
     }
 
+    fn estimates_and_lists(&self) -> Result<Vec<FreeTable>> {
+        let mut tables = self.released.estimate_tables()?;
+        tables.retain(|table| self.database.schemas().contains(&table.about.schema));
+        tables.extend(FigureList::ALL.map(|list| self.released.list(list, &self.context.lists)));
+        Ok(tables)
+    }
+
     /// The releases that are visible here.
     #[must_use]
     pub const fn released(&self) -> &Arc<Released> {
         &self.released
     }
 
-    /// The tables of estimates that the reader may read.
+    /// The tables of the schema `figures` that the reader may read.
     ///
     /// # Errors
     /// A fault when a release differs from what was published.
     #[doc(hidden)]
     pub fn estimate_tables(&self) -> Result<Vec<Described>> {
-        Ok(self.released.estimate_tables()?.into_iter().map(|table| table.about).collect())
+        let tables = self.estimates_and_lists()?.into_iter().map(|table| table.about);
+        Ok(tables.filter(|table| table.schema == FIGURES).collect())
     }
 
     /// The tables that a statement may name.
@@ -588,12 +605,6 @@ impl<'run> Planner<'run> {
         names.sort();
         names
     }
-}
-
-/// The measures of the tables of estimates among those that a statement names.
-fn measures_of(tables: &[Named]) -> impl Iterator<Item = &'static estimator::Measure> {
-    let of_estimates = tables.iter().filter(|table| table.schema == ESTIMATES);
-    of_estimates.filter_map(|table| Some(TidyTable::named(&table.name)?.measure))
 }
 
 impl Decision {

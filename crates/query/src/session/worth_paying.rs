@@ -16,7 +16,7 @@ pub(super) const HIDES_A_GENDER: &str =
 pub(super) const GENDER_PLUS: &str =
     "group by gender_plus, as releases do: it spreads X over F+ and M+, and keeps both";
 
-const ASK_ANYWAY: &str = "state an accuracy (quorate.within) to ask anyway";
+const ASK_ANYWAY: &str = "state an accuracy (quorate.within) to ask anyway, which may take over a tenth of the month's reserve";
 
 impl QuerySession<'_> {
     pub(super) fn check_worth_paying(&self, decision: &Decision) -> Result<()> {

@@ -16,6 +16,7 @@ use reference::Levels;
 
 use super::outer_days::with_outer_days;
 use super::selects::{AGGREGATES, ANSWER, LAST, Place};
+use super::time_labels::with_time_labels;
 use crate::parse::statement::is_person;
 use crate::parse::tokens::{SETS, Text, quoted, tokens};
 use crate::schema::view;
@@ -105,6 +106,8 @@ impl Around {
 
     /// Splits a text at the placeholders of its answers.
     fn parted(text: &str, questions: &[Question]) -> Option<Self> {
+        let labelled = with_time_labels(text);
+        let text = labelled.as_deref().unwrap_or(text);
         let (mut own, mut texts, mut from) = (Vec::new(), Vec::new(), 0);
         for both in tokens(text)?.windows(2) {
             let [(_, select), (Token::Word(name), place)] = both else { continue };
@@ -186,7 +189,8 @@ fn read(sql: &str, levels: &Levels, wanted: Wanted) -> Option<Found> {
         let (before, after) = (text.start(select.start), text.end(select.end));
         let [before, after] = [own.get(..before)?, own.get(after..)?];
         let answer = format!("{}SELECT {ANSWER}{}{}", asked.before, questions.len(), asked.after);
-        let mut with = [text.constant_tables(&select), cohorts].concat();
+        let lists = text.lists_for(&asked.question, &cohorts);
+        let mut with = [text.constant_tables(&select), lists, cohorts].concat();
         with.sort_by_key(|it| it.start);
         with.dedup();
         let with: Vec<&str> = with.into_iter().map(|it| text.text(it)).collect();

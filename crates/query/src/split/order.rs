@@ -6,21 +6,16 @@
 use datafusion::sql::sqlparser::tokenizer::Token;
 use reference::Levels;
 
-use crate::parse::tokens::{Text, pieces_of_any_size};
+use crate::parse::tokens::{Text, tokens_of_long_text};
 use crate::plan::catalog::may_be_table;
-
-/// 256 kB: the tokens of a text take up to two hundred times its memory.
-const TEXT_MAX: usize = 256 << 10;
 
 /// The statements of a text with NULL last in each descending order; `None` if that changes nothing.
 #[must_use]
 pub fn with_hidden_last(sql: &str) -> Option<String> {
-    if sql.len() > TEXT_MAX || !sql.as_bytes().windows(4).any(|it| it.eq_ignore_ascii_case(b"desc"))
-    {
+    if !sql.as_bytes().windows(4).any(|it| it.eq_ignore_ascii_case(b"desc")) {
         return None;
     }
-    let mut all = pieces_of_any_size(sql).ok()?;
-    all.retain(|(token, _)| !matches!(token, Token::Whitespace(_)));
+    let all = tokens_of_long_text(sql)?;
     let (levels, mut rewritten, mut copied) = (Levels::default(), String::new(), 0);
     for statement in all.split(|(token, _)| *token == Token::SemiColon) {
         let text = Text { sql, all: statement, levels: &levels };

@@ -7,6 +7,7 @@ use datafusion::sql::sqlparser::dialect::PostgreSqlDialect;
 use datafusion::sql::sqlparser::parser::Parser;
 use datafusion::sql::sqlparser::tokenizer::Token;
 
+use crate::parse::table_names::table_names;
 use crate::parse::tokens::{MOST, SETS, Text};
 use crate::postgres::column_names::names;
 use crate::schema::view;
@@ -149,6 +150,22 @@ impl Text<'_> {
                 && !self.text(table.clone()).contains(ANSWER)
         });
         tables
+    }
+
+    /// The tables of the WITH without people that a question reads, itself, through its `cohorts` or through each other.
+    pub(super) fn lists_for(&self, question: &str, cohorts: &[Range<usize>]) -> Vec<Range<usize>> {
+        let (mut read, mut lists) = (table_names(question), Vec::new());
+        for table in self.tables_of_with().into_iter().rev() {
+            let text = self.text(table.clone());
+            let name = self.name(table.start);
+            if read.iter().any(|other| other.schema.is_none() && Some(&other.name) == name.as_ref())
+            {
+                read.extend(table_names(text));
+                let has_people = table.clone().any(|at| self.reads_rows(at, cohorts));
+                lists.extend((!has_people && !text.contains(ANSWER)).then_some(table));
+            }
+        }
+        lists
     }
 
     /// Whether the SELECT at a token begins with the first or last day.

@@ -14,13 +14,13 @@ use super::world::Operator;
 
 const BY_GENDER: &str = "SELECT gender, COUNT(*) FROM subscriber GROUP BY 1";
 
-fn with_percent(mut operator: Operator, people: Option<u32>) -> Operator {
+pub fn with_percent(mut operator: Operator, people: Option<u32>) -> Operator {
     operator.policy.questions.within_percent = 10.try_into().ok();
     operator.policy.people = people;
     operator
 }
 
-fn ask(operator: &Operator, sql: &str) -> (Paid, Vec<Vec<String>>) {
+pub fn ask(operator: &Operator, sql: &str) -> (Paid, Vec<Vec<String>>) {
     let answer = operator.in_session(|it| it.answer(&it.decide(sql).unwrap()).unwrap());
     (answer.paid[0].clone(), answer.rows.iter().flat_map(rows).collect())
 }
@@ -34,7 +34,7 @@ fn the_price_follows_the_stated_customers_and_never_the_loaded_ones() {
     let price = |people| due(&with_percent(Operator::fresh(), people), BY_GENDER);
     assert_eq!(
         [None, Some(1_000), Some(9_000), Some(27_000_000)].map(price),
-        [500_000, 500_000, 15_625, 3_906]
+        [3_906, 500_000, 15_625, 122]
     );
     // The first answer says how many customers there are.
     let operator = with_percent(Operator::fresh(), None);
@@ -167,8 +167,7 @@ fn the_status_counts_questions_at_their_usual_price() {
     };
     assert_eq!(left(Operator::fresh()), (9, 62));
     for (people, expected) in [
-        (None, (9, 62)),
-        (Some(30_000), (9, 62)),
+        (None, (18, 88)), (Some(30_000), (18, 88)),
         (Some(500_000), (72, 175)),
         (Some(1_000_000), (288, 351)),
     ] {

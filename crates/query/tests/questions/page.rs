@@ -18,7 +18,7 @@ const INTRODUCTION: &str = "\
 A question is one `SELECT` statement about groups of people. Its numbers describe 50 people or more, contain noise, and are charged to the
 month's privacy budget. Whatever you calculate from an answer is free.
 
-Questions read [views](#views) of person-level rows, which refusals call “rows of people”. Other pages explain [stays](place.md), [own zones](zones.md) and [places crossed with sites](audience.md).
+Most figures are [published already](figures.md), and cost nothing. Questions read [views](#views) of person-level rows, which refusals call “rows of people”. Other pages explain [stays](place.md), [own zones](zones.md) and [places crossed with sites](audience.md).
 `area` is the postcode area of the home ('AB') in `subscriber`, and another name of the district ('AB10') elsewhere.
 
 ## What you can ask
@@ -32,7 +32,11 @@ On the result you can use almost all of SQL; [clients.md](clients.md) lists the 
 
 **Expressions.** Conditions and groups are deterministic expressions over columns other than `subscriber_id`, such as `from_lad <> to_lad` or `minutes >= 60`.
 They are evaluated on the public lists, up to 16 million combinations, before a row is read.
-Each `FILTER` has its own price; `AVG(CASE WHEN … THEN 1 ELSE 0 END)` has two. A view can be joined with `VALUES` that have each code once.
+Each `FILTER` has its own price; `AVG(CASE WHEN … THEN 1 ELSE 0 END)` has two. 
+
+**Your own lists.** A view can be joined with `VALUES`, `unnest`, `generate_series` or a temporary table of up to 3,000 rows, as in `visit JOIN my_sites USING (site) GROUP BY tier`
+or `JOIN generate_series(0, 18, 6) AS h ON hour >= h AND hour < h + 6`. Each code, hour or day may match one entry at most. An entry without a published group has no row, even in a `LEFT JOIN`;
+to keep it, join the list with the answer.
 
 **Parts beside their total.** A total less its parts is a group too, and must not be a small one. So a `FILTER` is NULL if the total in its row, less that part and other parts, could be
 fewer than 50 people; so is the share of `AVG(CASE …)`. The levels of a `ROLLUP` are guarded in the same way, and no part exceeds its total.
@@ -42,7 +46,7 @@ For women, men and their total, write `ROLLUP (gender_plus)`: as in releases, it
 
 **Cohorts.** A cohort is the people who have, or lack, some row in the same month, such as `subscriber_id IN (SELECT subscriber_id FROM visit WHERE site = 'bbc.co.uk')`.
 `IN`, `EXISTS`, `JOIN` or `LEFT JOIN` on `subscriber_id` select or group them. Up to 8 cohorts combine by `AND`, at no extra price.
-With `GROUP BY subscriber_id`, a subquery has each person's `COUNT(*)`, `SUM(minutes)`, or number of distinct days, sites, categories or districts.
+With `GROUP BY subscriber_id`, a subquery has each person's `COUNT(*)`, `SUM(minutes)`, number of distinct days, sites, categories or districts, or first or last day of the month, `MIN(day)` and `MAX(day)`.
 Compare such a total with numbers to select or group people, as in `HAVING COUNT(*) >= 5`; that counts the stays and trips which events show. To group by a total `n` itself, write `least(n, 10)` or add `WHERE n <= 10`.
 
 **Divided groups.** Some groups take one question for each value, up to 64: groups by a cohort, a band of minutes, a second view, or an expression that merges combinations of columns.
@@ -54,7 +58,7 @@ So are `subscriber` and `routine`; without that setting, they follow a statement
 Any other covers all months that it names, and each month's budget pays for its own part. A subquery by day also gets the months that the query around it selects.
 Where that is no plain `WHERE`, such as a join with a calendar, it gets all months of the agreement; name the days in the subquery to pay for fewer.
 Sums and averages of rows add up across a month's end, and are NULL if one month's part is hidden. People, medians and cohorts are of one month.
-In a list of weeks, the one from 28 September to 4 October thus has its `COUNT(*)`, but NULL for its people, who could be in both months.
+In a list of weeks, the one from 28 September to 4 October thus has its `COUNT(*)`, but NULL for its people, who could be in both months. If the statement names no days, that week reads both months too.
 Beside a `FILTER` on an earlier month, the other columns cover everything from that month on.
 
 **Dates.** `current_date` and `now()` are the operator's local time in a condition on a view, and UTC elsewhere.
@@ -80,10 +84,11 @@ The interval allows for what this takes, but not for a few extremely active peop
 const FREE: &str = "\
 ## What is free
 
+- `figures.<measure>`: [the estimates](figures.md) for the population, which are the figures to quote.
 - `released.<product>`: the current release of each month. Its levels count the same people again. `released.<product>_all` has every release,
   with its id in `release`, and `superseded`.
 - `released.<product>__<level>`, such as `released.residents__district`: the published rows of one level, with the names of places.
-  `present_in` can be called `district` where that names nothing else, and the text `day` is a date in comparisons, `day - 7`, `date_trunc`, `extract` and `to_char`.
+  `present_in` can be called `district` where that names nothing else, and the texts `day` and `period` [are dates](figures.md#dates-in-released-tables) in comparisons, `day - 7`, `date_trunc`, `extract` and `to_char`.
 - `dim_area (area, level, name, parent, region)` and `dim_site (site, category, iab_code, brands)`: all places and sites.
 - `MIN(day)`, `MAX(day)` and `SELECT DISTINCT day`, from all loaded days; `SELECT DISTINCT` of a category or a band, from its code list.
 - `SHOW TABLES`, `DESCRIBE visit`, `information_schema.tables`, `information_schema.columns` and `EXPLAIN PRIVACY`.
@@ -92,7 +97,7 @@ const FREE: &str = "\
 
 ## What it costs
 
-**Accuracy.** Under a new policy, [the default](default-accuracy.md) follows the expected size of the groups.
+**Accuracy.** Under a new policy, [the default](default-accuracy.md) aims at ± 10 %, and takes at most a tenth of the month's reserve.
 `SET quorate.within = '500'` (`--within 500`, header `Quorate-Within`) asks for ± 500 people, at a hundredth of the price of ± 50.
 It is rounded down to 20, 50, 100, 200, 500, 1,000, 2,000 or 5,000, so that users share answers. A more accurate stored answer is free.
 

@@ -58,6 +58,17 @@ SELECT k.kind, COUNT(DISTINCT subscriber_id) AS n FROM visit v JOIN (VALUES ('it
 SELECT k.kind, COUNT(DISTINCT subscriber_id) AS n FROM presence p LEFT JOIN (SELECT 'MK44' AS code, 'work' AS kind UNION ALL SELECT 'PE28', 'shop') k ON p.district = k.code GROUP BY 1
 SELECT COUNT(DISTINCT subscriber_id) AS n FROM visit WHERE site NOT IN (SELECT * FROM (VALUES ('bbc.co.uk')) x (site))
 SELECT site, hour < 9, COUNT(DISTINCT subscriber_id) AS n FROM visit WHERE site IN (SELECT site FROM visit GROUP BY 1 ORDER BY COUNT(DISTINCT subscriber_id) DESC LIMIT 2) GROUP BY 1, 2
+SELECT COUNT(DISTINCT subscriber_id) AS n FROM visit JOIN unnest(ARRAY['itpro.co.uk', 'gov.uk']) AS k (site) USING (site)
+SELECT k.site, COUNT(DISTINCT subscriber_id) AS n FROM visit v, unnest(ARRAY['itpro.co.uk', 'bbc.co.uk']) AS k (site) WHERE v.site = k.site GROUP BY 1
+SELECT COUNT(DISTINCT subscriber_id) AS n FROM visit WHERE site IN (SELECT unnest(ARRAY['itpro.co.uk', 'gov.uk']))
+SELECT g.h, COUNT(DISTINCT subscriber_id) AS n FROM presence p JOIN generate_series(0, 18, 6) AS g (h) ON p.hour >= g.h AND p.hour < g.h + 6 GROUP BY 1
+SELECT CAST(g.d AS date), COUNT(DISTINCT subscriber_id) AS n FROM generate_series(DATE '2026-11-01', DATE '2026-11-02', INTERVAL '1 day') AS g (d) JOIN visit v ON v.day = g.d GROUP BY 1
+SELECT k.kind, COUNT(DISTINCT subscriber_id) AS n FROM (VALUES ('itpro.co.uk', 'trade'), ('bbc.co.uk', 'news')) k (site, kind) LEFT JOIN visit v ON k.site = v.site GROUP BY 1
+SELECT COUNT(DISTINCT subscriber_id) AS n FROM visit v WHERE EXISTS (SELECT 1 FROM (VALUES ('itpro.co.uk'), ('gov.uk')) k (site) WHERE k.site = v.site)
+-- First and last days.
+SELECT first_day, COUNT(*) AS n FROM (SELECT subscriber_id, MIN(day) AS first_day FROM visit GROUP BY 1) t GROUP BY 1
+SELECT COUNT(*) AS n FROM (SELECT subscriber_id FROM presence GROUP BY 1 HAVING MAX(day) >= DATE '2026-11-02') t
+SELECT COUNT(*) AS n FROM (SELECT subscriber_id, MIN(day) AS d FROM visit WHERE site = 'bbc.co.uk' GROUP BY 1) t WHERE d = DATE '2026-11-01'
 -- Months.
 SELECT day, COUNT(DISTINCT subscriber_id) AS n FROM visit WHERE day BETWEEN '2026-10-31' AND '2027-06-30' GROUP BY 1
 SELECT day, COUNT(DISTINCT subscriber_id) AS n FROM presence WHERE day BETWEEN '2026-10-01' AND '2026-11-30' GROUP BY 1

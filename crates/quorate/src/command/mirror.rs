@@ -1,6 +1,6 @@
 //! `quorate mirror`: what was published, in a PostgreSQL of the operator's own.
 //!
-//! `released` has everything, and each partner a schema with what its agreement lets it read; `estimates` stands beside each.
+//! `released` has everything, and each partner a schema with what its agreement lets it read; `figures` and `estimates` stand beside each.
 //! A run is one transaction: whoever
 //! reads sees the tables of before or those of now. Nothing there can charge, and nothing leads from there to people.
 
@@ -12,7 +12,7 @@ use engine::run::{Partner, Party, Program, Run, agreements};
 use error::{Code, Error, Result};
 use formats::{Level, drawn, geometry_type};
 use planning::policy::Policy;
-use query::{Database, ESTIMATES, FreeTable, QuerySession, SnapshotCache};
+use query::{Database, ESTIMATES, FIGURES, FreeTable, QuerySession, RELEASED, SnapshotCache};
 use serde_json::json;
 use server::mirror::{
     Copied, EVERYTHING, RowSources, Schema, State, Table, connect, copy_from, estimates_beside,
@@ -151,12 +151,16 @@ fn schemas(run: &Run<'_>, sources: &mut RowSources) -> Result<(Vec<Schema>, Opti
     let mut schemas_of = |name: String, partner: Partner| -> Result<Vec<Schema>> {
         let session = QuerySession::open(run, &cache, (Database::Released, None), partner)?;
         let readable = session.free_catalog()?.tables.into_iter();
-        let (estimates, released): (Vec<_>, Vec<_>) =
-            readable.partition(|table| table.about.schema == ESTIMATES);
-        let beside = estimates_beside(&name);
-        let mut schemas = vec![schema_with(name, released, sources)];
-        if !estimates.is_empty() {
-            schemas.push(schema_with(beside, estimates, sources));
+        let (mut others, released): (Vec<_>, Vec<_>) =
+            readable.partition(|table| table.about.schema != RELEASED);
+        let mut schemas = vec![schema_with(name.clone(), released, sources)];
+        for schema in [ESTIMATES, FIGURES] {
+            let tables: Vec<FreeTable> =
+                others.extract_if(.., |table| table.about.schema == schema).collect();
+            // Lists alone are worth no schema.
+            if tables.iter().any(|table| !table.sources().is_empty()) {
+                schemas.push(schema_with(estimates_beside(&name, schema), tables, sources));
+            }
         }
         Ok(schemas)
     };

@@ -154,7 +154,7 @@ impl Add {
             );
             format!(
                 "{terms}\nuser        {user} ({role})\npassword    {password}   (shown only once)\nportal      {portal}\n\
-                 PostgreSQL  {psql}\nFlight SQL  {flight}\n\n{}{}",
+                 PostgreSQL  {psql}   (estimates; questions are asked in the database protected)\nFlight SQL  {flight}\n\n{}{}",
                 if agreement.authority { twin } else { "" },
                 if missing > 0 { &approve } else { "the agreement needs no approval, and holds now" }
             )
@@ -206,7 +206,7 @@ impl Add {
         let within = if host.contains(':') { format!("[{host}]") } else { host.clone() };
         Connections {
             portal: format!("{web}://{within}:{http}/"),
-            psql: format!("psql \"host={host} port={postgres} dbname=quorate user={user}{tls}\""),
+            psql: format!("psql \"host={host} port={postgres} dbname=figures user={user}{tls}\""),
             flight: format!("{grpc}://{within}:{flight}"),
         }
     }

@@ -53,6 +53,9 @@ pub struct Query {
     /// Read only released tables: nothing can be charged.
     #[arg(long)]
     released: bool,
+    /// Read the database of estimates, whose tables need no schema there: nothing can be charged.
+    #[arg(long, conflicts_with = "released")]
+    figures: bool,
 }
 
 impl Query {
@@ -66,7 +69,11 @@ impl Query {
             pace: &server::pace,
             ..Run::new(&instance, &policy, Program { name: PROGRAM, digest: &code_hash })?
         };
-        let database = if self.released { Database::Released } else { Database::Protected };
+        let database = match (self.figures, self.released) {
+            (true, _) => Database::Figures,
+            (_, true) => Database::Released,
+            _ => Database::Protected,
+        };
         let partner = acting_for(&run, self.partner.as_deref(), &self.purpose)?;
         let mut session =
             QuerySession::open(&run, &SnapshotCache::default(), (database, period), partner)?;

@@ -188,7 +188,7 @@ impl Serve {
             let (host, number) = (at.ip(), at.port());
             let line = match &mut demo {
                 Some(demo) => demo.psql.insert(psql(at, &demo.password)).clone(),
-                None => format!("psql \"host={host} port={number} dbname=quorate user=NAME\""),
+                None => format!("psql \"host={host} port={number} dbname=figures user=NAME\""),
             };
             Output::note(&format!("PostgreSQL  {line}"));
             let answering = postgres::run(port, until(stopping.clone()));
@@ -294,10 +294,9 @@ fn tls(instance: &Instance, own: &Path, key: &Path) -> Result<Tls> {
     })
 }
 
-/// A command with which the demo's analyst reads a released table.
+/// A command with which the demo's analyst reads estimates.
 fn psql(at: SocketAddr, password: &str) -> String {
-    let sql = "SELECT period, district, people AS customers, people_weighted AS adults \
-               FROM released.residents WHERE level = 'district' AND people > 0 \
-               ORDER BY people DESC LIMIT 5";
-    format!("psql postgresql://analyst:{password}@{at}/quorate -c \"{sql}\"")
+    let sql = "SELECT month, place, residents, low, high FROM residents WHERE kind = 'district' AND residents > 0 \
+               ORDER BY residents DESC LIMIT 5";
+    format!("psql postgresql://analyst:{password}@{at}/figures -c \"{sql}\"")
 }

@@ -69,7 +69,7 @@ pub const VIEWS: &[(&str, &str, &str)] = &[
            CAST(0 AS INT) AS datfrozenxid, CAST(0 AS INT) AS datminmxid, 1663::oid AS dattablespace,
            'C.UTF-8' AS datcollate, 'C.UTF-8' AS datctype, CAST(NULL AS TEXT) AS daticulocale,
            CAST(NULL AS TEXT) AS daticurules, CAST(NULL AS TEXT) AS datcollversion, CAST(NULL AS TEXT[]) AS datacl
-         FROM (VALUES (5, 'quorate'), (6, 'protected')) AS known (number, name)",
+         FROM (VALUES (5, 'quorate'), (6, 'protected'), (7, 'figures')) AS known (number, name)",
     ),
     (
         PG,

@@ -1,4 +1,4 @@
-//! `GET /v1/estimate`: the estimates of one measure.
+//! `GET /v1/estimate` and `GET /v1/places`: the estimates of one measure, as rows or on a map.
 
 use axum::extract::{Query, State};
 use axum::http::{HeaderMap, header};
@@ -55,6 +55,32 @@ pub async fn estimate(
     }
     let text = service.estimate_json(&asker, fields).await.map_err(problem)?;
     Ok(([(header::CONTENT_TYPE, "application/json")], Bytes::from_owner(text)).into_response())
+}
+
+/// The places of one kind as GeoJSON, with the estimates of a measure if one is named; nothing is charged.
+#[utoipa::path(
+    get,
+    path = "/v1/places",
+    params(
+        ("kind" = Option<String>, Query, description = "A level such as `lad`, or `zone`; districts by default"),
+        ("measure" = Option<String>, Query, description = "Such as `residents` or `visits`; the columns of its table become properties"),
+        ("month" = Option<String>, Query, description = "Such as `2026-10`; the newest by default"),
+    ),
+    responses(
+        (status = 200, description = "A FeatureCollection in WGS 84", body = Object, content_type = "application/geo+json"),
+        (status = 400, description = "The request is wrong, or the month is not published", body = answer::Failure),
+        (status = 401, description = "Not logged in", body = answer::Failure),
+        (status = 403, description = "Refused by a role or an agreement", body = answer::Failure),
+    )
+)]
+pub async fn places(
+    State(service): Served,
+    caller: Caller,
+    Query(fields): Query<Vec<(String, String)>>,
+) -> Answer {
+    let asker = caller.asker(login::partner(service, &caller).await?, Said::default())?;
+    let text = service.map(&asker, fields).await.map_err(problem)?;
+    Ok(([(header::CONTENT_TYPE, "application/geo+json")], Bytes::from_owner(text)).into_response())
 }
 
 /// Elsewhere `I52` may name the operator's files, and so is not for clients. Here it is about the client's own request.

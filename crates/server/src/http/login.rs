@@ -49,7 +49,7 @@ impl<S: Sync> FromRequestParts<S> for Caller {
 /// The options of a statement in a request; headers supply those that the request omits.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Said<'request> {
-    /// `quorate` or `protected`.
+    /// `figures`, `quorate` or `protected`.
     pub database: Option<&'request str>,
     /// What the numbers are for.
     pub purpose: Option<&'request str>,
@@ -107,15 +107,14 @@ impl Caller {
             }
         }
         let header = |name: &str| str::from_utf8(self.headers.get(name)?.as_bytes()).ok();
-        let database = match database.or_else(|| header("quorate-database")).unwrap_or_default() {
-            "" | "quorate" => Database::Released,
-            "protected" => Database::Protected,
-            _ => {
-                return Err(Problem::not_found(
-                    "there is no such database; there are quorate and protected",
-                ));
-            }
-        };
+        let database =
+            Database::named(database.or_else(|| header("quorate-database")).unwrap_or_default());
+        let database = database.ok_or_else(|| {
+            Problem::not_found(&format!(
+                "there is no such database; there are {}",
+                Database::names()
+            ))
+        })?;
         let purpose = purpose.or_else(|| header("quorate-purpose")).unwrap_or_default().to_owned();
         let is_on = |own: Option<bool>, name: &str, first: bool| {
             let said = || header(name).map(|it| flag(it).ok_or_else(Problem::no_flag)).transpose();

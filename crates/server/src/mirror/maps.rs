@@ -11,7 +11,7 @@ use arrow::array::{ArrayRef, RecordBatch, StringArray};
 use arrow::datatypes::{DataType, Field, Schema as Columns};
 use arrow::error::ArrowError;
 use error::Result;
-use query::{Described, RELEASED, sql_type};
+use query::{Described, FIGURES, RELEASED, sql_type};
 use reference::DrawnPlace;
 use tokio_postgres::Transaction;
 
@@ -57,6 +57,18 @@ pub fn places(
         comments: comments.map(str::to_owned).to_vec(),
     };
     Ok(Table { about, rows })
+}
+
+/// A table in which a list's `geom`, which is a text elsewhere, is a geometry.
+pub(super) fn with_geometry(table: &Described) -> Described {
+    let marked = |field: &Field| {
+        let is_geometry = table.schema == FIGURES && field.name() == "geom";
+        let mark =
+            is_geometry.then(|| (GEOMETRY.to_owned(), "geometry(MultiPolygon,4326)".to_owned()));
+        field.clone().with_metadata(field.metadata().clone().into_iter().chain(mark).collect())
+    };
+    let fields: Vec<Field> = table.columns.fields().iter().map(|field| marked(field)).collect();
+    Described { columns: Arc::new(Columns::new(fields)), ..table.clone() }
 }
 
 /// The type of a column.

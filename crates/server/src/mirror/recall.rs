@@ -14,7 +14,7 @@ use access::{Accounts, Agreement, Agreements, Use, User};
 use engine::run::{Frozen, Partner, of_access, read_ledger};
 use engine::visibility::{has_areas, releases_under, visible_releases};
 use error::{Code, Error, Result};
-use query::{ESTIMATES, PeriodSources, product_of};
+use query::{ESTIMATES, FIGURES, PeriodSources, product_of};
 use tokio_postgres::{Client, Transaction};
 use vault::Vault;
 use vault::clock::{Clock, SystemClock};
@@ -195,7 +195,8 @@ async fn take_out(
             vec![step(client, async |work| identify(work, &schema).await.map(|()| 0)).await];
         // One transaction wrote all tables of a schema, for the same places.
         let written_for = products.values().flatten().find_map(|table| table.sources.first());
-        let partner_of_estimates = schema.strip_prefix(ESTIMATES);
+        let partner_of_estimates =
+            [ESTIMATES, FIGURES].into_iter().find_map(|it| schema.strip_prefix(it));
         // Estimates stay as long as the releases beside them do.
         let released = partner_of_estimates
             .map_or_else(|| schema.clone(), |partner| format!("{EVERYTHING}{partner}"));
@@ -252,12 +253,15 @@ async fn keep_estimates(
     visible: &[String],
 ) -> Result<u64> {
     let mut deleted = 0;
-    for table in tables {
+    // A public list has no `release`, and stays.
+    for table in tables.iter().filter(|table| table.has("release")) {
         let stale = table.stale_periods(visible);
         if table.sources.is_empty() {
             deleted += empty(work, &table.name).await?;
         } else if !stale.is_empty() {
-            let delete = format!("DELETE FROM {} WHERE period = ANY ($1)", table.name);
+            let period =
+                if table.has("period") { "period::text" } else { "to_char(month, 'YYYY-MM')" };
+            let delete = format!("DELETE FROM {} WHERE {period} = ANY ($1)", table.name);
             deleted += work.execute(&delete, &[&stale]).await.map_err(|cause| refused(&cause))?;
         }
     }
@@ -284,7 +288,7 @@ async fn keep_only(
             // Without a record, any of its rows may come from any release.
             deleted += empty(work, &table.name).await?;
         } else if !stale.is_empty() {
-            let mut delete = format!("DELETE FROM {} t WHERE period = ANY ($1)", table.name);
+            let mut delete = format!("DELETE FROM {} t WHERE period::text = ANY ($1)", table.name);
             let declared =
                 planning::product::named(product).map(planning::product::Product::properties);
             let has_own_releases = declared.is_ok_and(|properties| properties.has_own_releases);

@@ -7,6 +7,7 @@
 //! bound. (3) A refused statement becomes a name that PostgreSQL does not know, and our error replaces PostgreSQL's.
 //! docs/design/sql.md.
 
+mod own_lists;
 mod prepared;
 mod simple;
 mod state;
@@ -27,11 +28,12 @@ use pgwire::messages::{DecodeContext, Message, ProtocolVersion};
 use query::split::{Around, Question, pieces, question_in, tokens, with_hidden_last};
 use query::{Notices, view};
 
+use self::own_lists::OwnLists;
 use super::answers::{nothing, reading_of};
 use super::handler::signed_columns;
 use super::parameters::Values;
 use super::relay::database::Database;
-use super::session::Session;
+use super::session::{Session, misspelt};
 use super::statement::{Command, command};
 use super::wrong;
 use crate::catalog::PERIOD;
@@ -53,6 +55,8 @@ pub struct Questions {
     number: u64,
     /// Views of people whose unqualified names refer to other tables in the session.
     taken: Vec<String>,
+    /// The temporary tables that the questions of the current statement name.
+    lists: OwnLists,
 }
 
 /// A statement with questions in it.
@@ -98,7 +102,19 @@ struct Prepared {
 impl Questions {
     /// Those of a session.
     pub const fn new(service: &'static Service, session: Session) -> Self {
-        Self { service, session, prepared: BTreeMap::new(), number: 0, taken: Vec::new() }
+        Self {
+            service,
+            session,
+            prepared: BTreeMap::new(),
+            number: 0,
+            taken: Vec::new(),
+            lists: OwnLists::new(),
+        }
+    }
+
+    /// The error for a `SET` that would make the next question fail.
+    fn misspelt(&self, statement: &str) -> Option<PgWireError> {
+        misspelt(statement, self.service.run().policy)
     }
 
     /// Deals with a client's message that has a question; false for one that is to be passed on.
@@ -171,7 +187,8 @@ impl Questions {
             of.map(|_| "double precision")
         };
         let described = async |sql: &str, asker: &Asker| {
-            let own = typed(sql, &has_point).map_err(|cause| wrong::of_ours(&cause))?;
+            let own = typed(&self.lists.written_into(sql)?, &has_point)
+                .map_err(|cause| wrong::of_ours(&cause))?;
             let described = self.service.described(asker, &self.session, own).await;
             described.map_err(|cause| wrong::of_ours(&cause))
         };
@@ -256,8 +273,10 @@ impl Questions {
             );
             return Err(wrong::error(wrong::FEATURE_NOT_SUPPORTED, what));
         }
-        let written =
-            |sql: &str| written_into(sql, &values.0).map_err(|cause| wrong::of_ours(&cause));
+        let written = |sql: &str| {
+            written_into(&self.lists.written_into(sql)?, &values.0)
+                .map_err(|cause| wrong::of_ours(&cause))
+        };
         let whole = written(asking.question())?;
         let own = self.session.asker();
         let questions = match &asking.around {

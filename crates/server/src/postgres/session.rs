@@ -9,7 +9,8 @@ use datafusion::sql::sqlparser::tokenizer::Token;
 use error::Error;
 use pgwire::api::{ClientInfo, METADATA_DATABASE};
 use pgwire::error::{PgWireError, PgWireResult};
-use planning::policy::Within;
+use planning::policy::{Policy, Within};
+use privacy::CellLimit;
 use query::Database;
 use query::split::pieces;
 
@@ -114,11 +115,7 @@ impl Session {
             cursors: Mutex::default(),
             open: Mutex::default(),
         };
-        let path = match database {
-            Database::Released => "released",
-            Database::Protected => "protected, released",
-        };
-        session.set("search_path", Some(path))?;
+        session.set("search_path", Some(database.search_path()))?;
         Ok(session)
     }
 
@@ -338,15 +335,13 @@ fn check_name(name: &str) -> PgWireResult<()> {
 /// # Errors
 /// An unknown database.
 pub fn database<C: ClientInfo + ?Sized>(client: &C) -> PgWireResult<Database> {
-    match client.metadata().get(METADATA_DATABASE).map_or("", String::as_str) {
-        "" | "quorate" => Ok(Database::Released),
-        "protected" => Ok(Database::Protected),
-        other => {
-            let what =
-                format!("database \"{other}\" does not exist; there are quorate and protected");
-            Err(wrong::fatal("3D000", what))
-        }
-    }
+    let name = client.metadata().get(METADATA_DATABASE).map_or("", String::as_str);
+    Database::named(name).ok_or_else(|| {
+        wrong::fatal(
+            "3D000",
+            format!("database \"{name}\" does not exist; there are {}", Database::names()),
+        )
+    })
 }
 
 /// Whether a session has a setting of this name.
@@ -364,7 +359,7 @@ pub fn declared_purpose<C: ClientInfo + ?Sized>(client: &C) -> String {
 
 /// The error for a `SET` of an unknown `quorate.` setting, or of an invalid value. PostgreSQL would accept it, and the
 /// next question would have another price or be refused.
-pub fn misspelt(statement: &str) -> Option<PgWireError> {
+pub fn misspelt(statement: &str, policy: &Policy) -> Option<PgWireError> {
     // Most statements need not be read twice.
     statement.as_bytes().windows(7).find(|it| it.eq_ignore_ascii_case(b"quorate"))?;
     let pieces = pieces(statement).ok()?;
@@ -393,7 +388,12 @@ pub fn misspelt(statement: &str) -> Option<PgWireError> {
     };
     match known(&name) {
         Ok(_) if value.is_empty() => None,
-        Ok((name, _)) => checked(name, value).err(),
+        Ok((name, _)) => checked(name, value).err().or_else(|| {
+            let within = value.parse().ok().filter(|_| name == WITHIN)?;
+            let refusal =
+                policy.questions.price(Some(within), CellLimit::ONE, policy.reserve).err()?;
+            Some(wrong::of_ours(&refusal))
+        }),
         Err(cause) => Some(cause),
     }
 }

@@ -8,9 +8,7 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use error::{Code, Error, Result};
-use query::{
-    Database, Described, ESTIMATES, FreeCatalog, FreeTable, PROTECTED, RELEASED, Released, sql_type,
-};
+use query::{Database, Described, FreeCatalog, FreeTable, Released, sql_type};
 use tokio_postgres::{Client, Config, Error as DatabaseError, NoTls};
 
 use super::feed::Feed;
@@ -95,11 +93,7 @@ pub(super) fn failed(cause: DatabaseError) -> Error {
 
 impl PrivateDatabase {
     pub async fn new(client: Client, folder: &Path, database: Database) -> Result<Self> {
-        let schemas: &[&str] = if database == Database::Protected {
-            &[RELEASED, ESTIMATES, PROTECTED]
-        } else {
-            &[RELEASED, ESTIMATES]
-        };
+        let schemas = database.schemas();
         let mut sql = "REVOKE CREATE ON SCHEMA public FROM PUBLIC;".to_owned();
         for schema in schemas {
             sql += &format!(

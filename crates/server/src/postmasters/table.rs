@@ -13,7 +13,7 @@ use std::time::Instant;
 
 use arrow::datatypes::SchemaRef;
 use error::Result;
-use query::{ESTIMATES, FreeTable, Slice, sql_type};
+use query::{ESTIMATES, FIGURES, FreeTable, Slice, sql_type};
 
 use super::feed::{Feed, Stream};
 use crate::mirror::{literal, quoted};
@@ -164,7 +164,7 @@ impl PrivateTable {
         format!(
             "CREATE TABLE {copy} (CHECK ({})) INHERITS ({}); COPY {copy} FROM PROGRAM {} (FORMAT csv, FREEZE true); \
              CREATE INDEX ON {copy} ({}); {} DELETE FROM pg_inherits WHERE inhrelid = '{stream}'::regclass;",
-            condition(slice),
+            self.condition(slice),
             self.sql_name,
             feed.program(number),
             self.key_columns,
@@ -192,7 +192,7 @@ impl PrivateTable {
             let whole = Slice { month: month.clone(), ..Slice::default() };
             if self.layout == Layout::Copied {
                 self.copies.remove(&whole);
-                sql += &format!("DELETE FROM ONLY {name} WHERE {};", condition(&whole));
+                sql += &format!("DELETE FROM ONLY {name} WHERE {};", self.condition(&whole));
             }
             for number in self.copied_streams(month.as_deref()) {
                 let copy = copy_name(number);
@@ -243,6 +243,20 @@ impl PrivateTable {
         self.streams.iter().filter(move |(slice, _)| is_copied(slice)).map(|(_, number)| *number)
     }
 
+    /// What holds for every row of a slice.
+    fn condition(&self, slice: &Slice) -> String {
+        let has = |column: &str| self.columns.column_with_name(column).is_some();
+        let mut all = vec!["true".to_owned()];
+        if let Some(month) = &slice.month {
+            all.extend(has("period").then(|| format!("period = {}", literal(month))));
+            all.extend(
+                has("month").then(|| format!("month = {}", literal(&format!("{month}-01")))),
+            );
+        }
+        all.extend(slice.level.as_deref().map(|level| format!("level = {}", literal(level))));
+        all.join(" AND ")
+    }
+
     fn stream(&self, slice: Slice) -> Stream {
         Stream { table: self.name.clone(), columns: Arc::clone(&self.columns), slice }
     }
@@ -254,7 +268,7 @@ impl PrivateTable {
         let number = feed.add(self.stream(slice.clone()));
         let name = stream_name(number);
         let check = if slice.month.is_some() {
-            format!("CHECK ({})", condition(&slice))
+            format!("CHECK ({})", self.condition(&slice))
         } else {
             String::new()
         };
@@ -290,7 +304,11 @@ impl PrivateTable {
 
 /// What the feed calls a table. Those of estimates keep their schema, since some have the name of a released table.
 pub(super) fn feed_name(schema: &str, table: &str) -> String {
-    if schema == ESTIMATES { format!("{schema}.{table}") } else { table.to_owned() }
+    if [ESTIMATES, FIGURES].contains(&schema) {
+        format!("{schema}.{table}")
+    } else {
+        table.to_owned()
+    }
 }
 
 /// Renews a table's statistics. `ANALYZE` alone keeps those of an empty table, and they quote its former rows.
@@ -307,16 +325,4 @@ fn copy_name(number: usize) -> String {
 
 fn stream_name(number: usize) -> String {
     format!("{STREAMS}.rows_{number}")
-}
-
-/// What holds for every row of a slice.
-fn condition(slice: &Slice) -> String {
-    let mut all = vec![
-        slice
-            .month
-            .as_deref()
-            .map_or_else(|| "true".to_owned(), |it| format!("period = {}", literal(it))),
-    ];
-    all.extend(slice.level.as_deref().map(|it| format!("level = {}", literal(it))));
-    all.join(" AND ")
 }

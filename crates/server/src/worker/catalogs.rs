@@ -15,7 +15,7 @@ struct Showing {
     shown: [String; 2],
 }
 
-/// Both catalogs.
+/// The catalogs that were asked for.
 pub struct Catalogs {
     runtime: tokio::runtime::Runtime,
     all: Vec<(Database, Showing)>,
@@ -29,12 +29,7 @@ impl Catalogs {
     pub fn new() -> Result<Self> {
         let runtime = tokio::runtime::Builder::new_current_thread().enable_time().build();
         let runtime = runtime.map_err(|cause| Error::fault_from(Code::F06, cause))?;
-        let mut all = Vec::new();
-        for database in [Database::Released, Database::Protected] {
-            let catalog = runtime.block_on(Catalog::new(database))?;
-            all.push((database, Showing { catalog, shown: Default::default() }));
-        }
-        Ok(Self { runtime, all })
+        Ok(Self { runtime, all: Vec::new() })
     }
 
     /// The columns and the types of parameters of a statement.
@@ -70,6 +65,10 @@ impl Catalogs {
         asked: &OfCatalog,
         tables: &BTreeMap<String, Fixed>,
     ) -> Result<(&tokio::runtime::Runtime, &Catalog)> {
+        if self.all.iter().all(|(database, _)| *database != asked.database) {
+            let catalog = self.runtime.block_on(Catalog::new(asked.database))?;
+            self.all.push((asked.database, Showing { catalog, shown: Default::default() }));
+        }
         let found = self.all.iter_mut().find(|it| it.0 == asked.database);
         let (_, own) = found.ok_or_else(unknown_table)?;
         if own.shown != asked.shown {

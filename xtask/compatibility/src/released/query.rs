@@ -29,7 +29,7 @@ const _: () = { fn calls(a0: query::Current) -> query::Current { <query::Current
 const _: () = { fn implements(it: query::Current) -> impl Clone + Send + Sync + std::fmt::Debug { it } };
 
 use query::Database as _;
-const _: () = { fn matches(it: &query::Database) { match it { query::Database::Released => {} query::Database::Protected => {} } } };
+publication::without_additions! { const _: () = { fn matches(it: &query::Database) { match it { query::Database::Released => {} query::Database::Protected => {} } } }; }
 const _: () = { const fn calls(a0: query::Database) -> &'static str { <query::Database>::name(a0) } };
 const _: () = { const fn calls(a0: query::Database) -> &'static str { <query::Database>::default_schema(a0) } };
 const _: () = { fn implements(it: query::Database) -> impl Clone + Copy + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { it } };

@@ -7,7 +7,7 @@ use datafusion::logical_expr::{BinaryExpr, Expr, Join, LogicalPlan, Operator};
 use publication::View;
 
 use super::constants::constant_row;
-use super::values::{conditions, written};
+use super::values::{ListJoin, conditions};
 use super::{Kind, Leaf, Relation, Scope, number};
 use crate::analyse::statement_inputs::Asking;
 use crate::error::Result;
@@ -17,9 +17,14 @@ use crate::schema::view::Source;
 impl Relation {
     /// The columns of a join, whose tables and conditions are added.
     pub(super) fn join(&mut self, join: &Join, asking: &Asking<'_>) -> Result<Vec<Expr>> {
+        let list = ListJoin::of(join, asking);
+        if let Some(list) = list.as_ref().filter(|list| list.is_list_first()) {
+            let people = self.node(&join.right, asking)?;
+            return self.mapped(list, &people, asking);
+        }
         let left = self.node(&join.left, asking)?;
         // A written row that is joined on a key is a list like any other.
-        let is_listed = written(&join.right).is_some()
+        let is_listed = list.is_some()
             && conditions(join)
                 .iter()
                 .any(|it| matches!(it, Expr::BinaryExpr(it) if it.op == Operator::Eq));
@@ -29,8 +34,8 @@ impl Relation {
         {
             return self.joined_on_conditions(join, [left.columns, row].concat(), asking);
         }
-        if let Some(rows) = written(&join.right) {
-            return self.mapped((join, left), &rows, asking);
+        if let Some(list) = list {
+            return self.mapped(&list, &left, asking);
         }
         let columns = left.columns;
         if matches!(join.join_type, JoinType::LeftSemi | JoinType::LeftAnti) {

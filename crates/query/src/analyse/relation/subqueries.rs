@@ -11,7 +11,7 @@ use datafusion::logical_expr::{
 };
 
 use super::constants::constant_row;
-use super::values::written;
+use super::values::{filtered_list, written};
 use super::{Leaf, Relation};
 use crate::analyse::predicate::{bare, holds};
 use crate::analyse::reaches_people::people;
@@ -78,7 +78,7 @@ impl Relation {
             (condition, negated) = (inner, !negated);
         }
         match condition {
-            Expr::Exists(own) => {
+            Expr::Exists(own) if filtered_list(&own.subquery.subquery, asking).is_none() => {
                 self.subquery(&own.subquery.subquery, None, negated != own.negated, asking)?;
             }
             Expr::InSubquery(own) if people(&own.subquery.subquery).is_some() => {
@@ -120,8 +120,8 @@ impl Relation {
     /// `column IN (SELECT key FROM list WHERE …)` as a condition on the attributes of the column, which is resolved.
     pub(super) fn on_list(&mut self, own: &InSubquery, asking: &Asking<'_>) -> Result<Expr> {
         let (mut plan, column) = (own.subquery.subquery.as_ref(), own.expr.as_ref().clone());
-        if let Some(rows) = written(plan) {
-            return Ok(column.in_list(rows.concat().into_iter().cloned().collect(), own.negated));
+        if let Some(rows) = written(plan, asking) {
+            return Ok(column.in_list(rows.concat(), own.negated));
         }
         if let LogicalPlan::Distinct(Distinct::All(input)) = plan {
             plan = input;

@@ -16,6 +16,7 @@ use publication::{Measure, View};
 use super::{Kind, Leaf, Relation};
 use crate::analyse::aggregate::Written;
 use crate::analyse::amounts::{is_settled_on_the_list, is_upper_bound};
+use crate::analyse::day_numbers::DayNumbers;
 use crate::analyse::expression::effort::needle;
 use crate::analyse::predicate::bare;
 use crate::analyse::question::Answered;
@@ -76,7 +77,7 @@ impl Relation {
         when(has_row, one.clone()).otherwise(zero.clone()).map_err(|cause| uncarry(&cause))
     }
 
-    /// The column of a total over the only view from the table `first` on: its rows, its minutes, or its different values.
+    /// The column of a total over the only view from the table `first` on: its rows, its minutes, its different values, or its first or last day.
     fn total(
         &mut self,
         call: &Expr,
@@ -96,6 +97,15 @@ impl Relation {
             {
                 (Leaf::DistinctValues, PersonTotal::Distinct(dimension))
             }
+            (Some((of, Leaf::Bins(Coded { dimension: Dimension::Day, .. }))), _)
+                if of == table && ["min", "max"].contains(&own.name()) =>
+            {
+                let is_first = own.name() == "min";
+                (
+                    Leaf::DistinctValues,
+                    if is_first { PersonTotal::FirstDay } else { PersonTotal::LastDay },
+                )
+            }
             (_, Ok((Answered::Sum(measure), conditions))) if conditions.is_empty() => (
                 Leaf::Total(measure),
                 if measure == Measure::Minutes { PersonTotal::Minutes } else { PersonTotal::Rows },
@@ -109,7 +119,8 @@ impl Relation {
             return Err(wrong());
         }
         let kind = Kind::Total { table, leaf, of_person: is_one_a_person.then_some(total) };
-        Ok(super::column(self.add(kind, false), total.name()))
+        let column = super::column(self.add(kind, false), total.name());
+        Ok(if total.is_day() { DayNumbers::of(asking).date_of(column) } else { column })
     }
 
     /// The total that a resolved expression reads, if it reads nothing else and a cohort can decide its value.
@@ -126,6 +137,7 @@ impl Relation {
                 .any(|(absent, it)| absent.is_none() && is_upper_bound(it, expression));
         of_person.filter(|it| {
             *it == PersonTotal::Distinct(Dimension::Day)
+                || it.is_day()
                 || is_bounded
                 || is_settled_on_the_list(expression)
         })

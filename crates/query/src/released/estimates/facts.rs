@@ -18,7 +18,7 @@ pub struct PublicFacts {
     /// The vault's, whose calendar may be newer than that of the policy's.
     pub(in crate::released) geography: Arc<Geography>,
     /// By domain.
-    pub(super) site_labels: Arc<BTreeMap<String, String>>,
+    pub(in crate::released) site_labels: Arc<BTreeMap<String, String>>,
     pub calibration: Calibration,
 }
 

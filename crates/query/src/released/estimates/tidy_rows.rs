@@ -1,4 +1,4 @@
-//! The rows of one table of the schema `estimates`, computed month by month when they are first read.
+//! The rows of one table of estimates, computed month by month when they are first read.
 //!
 //! Guarantee: a month is computed from the releases that [`TidyRows::sources`] names, and from no other. So its version
 //! and the record of a mirror cover everything that its rows depend on.
@@ -7,15 +7,12 @@ use std::collections::BTreeSet;
 use std::fmt::Write;
 use std::sync::Arc;
 
-use arrow::datatypes::Schema;
-use error::Code;
 use estimator::tidy::{Row, TidyTable};
 use estimator::{Estimator, Model};
 use publication::Period;
-use publication::scan::TakeRow;
 
 use super::{PublicFacts, Readable};
-use crate::error::{Error, Result};
+use crate::error::Result;
 use crate::released::cache::Tables;
 use crate::released::part::{Part, PartsByProduct};
 
@@ -82,32 +79,7 @@ impl TidyRows {
         self.measuring().filter(|part| part.listed.period == month).filter_map(largest_table).sum()
     }
 
-    /// Passes on some columns of a month's rows. `version` must include the reader's limits.
-    pub fn scan(
-        &self,
-        month: &str,
-        version: &str,
-        columns: &Schema,
-        take: TakeRow<'_>,
-    ) -> Result<()> {
-        let broken = |cause: serde_json::Error| Error::fault_from(Code::F20, cause);
-        // PostgreSQL scans a table again for each statement, and the estimator would open every release again.
-        let cached = self.cache.packed(&format!("{version} as texts"), || {
-            Ok(serde_json::to_vec(&self.computed(month)?).map_err(broken)?.into())
-        })?;
-        let rows: Vec<Row> = serde_json::from_slice(&cached).map_err(broken)?;
-        let all = self.table.columns();
-        let position = |name: &str| all.iter().position(|column| column.name == name);
-        let positions: Vec<Option<usize>> =
-            columns.fields().iter().map(|field| position(field.name())).collect();
-        for row in &rows {
-            let text = |position: &Option<usize>| row.get((*position)?)?.as_deref();
-            take(&positions.iter().map(text).collect::<Vec<_>>())?;
-        }
-        Ok(())
-    }
-
-    fn computed(&self, month: &str) -> Result<Vec<Row>> {
+    pub fn computed(&self, month: &str) -> Result<Vec<Row>> {
         let readable =
             Readable::of_parts(&self.sources(month), &self.facts, self.has_only_some_places);
         self.table.rows(&Estimator::new(&readable)?, month.parse()?)

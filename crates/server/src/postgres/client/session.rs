@@ -135,7 +135,7 @@ impl Session {
         let begun = opening::begin(&socket, given.into_iter()).await?;
         let questions = match asker.database {
             Database::Protected => Some(Questions::new(service, session::Session::new(&asker)?)),
-            Database::Released => None,
+            _ => None,
         };
         let (own, other) = UnixStream::pair()?;
         let who = (service, asker.clone(), questions);

@@ -10,14 +10,14 @@ use pgwire::error::PgWireResult;
 use pgwire::messages::Message;
 use pgwire::messages::extendedquery::{Bind, Parse};
 use postgres_protocol::message::frontend;
-use query::split::with_hidden_last;
 
 use super::state::{Names, State, made_by};
 use super::{Beside, Prepared, Questions};
 use crate::postgres::parameters::Values;
 use crate::postgres::relay::database::Database;
 use crate::postgres::relay::protocol::Hears;
-use crate::postgres::session::{Kind, misspelt};
+use crate::postgres::rewrites::for_postgres;
+use crate::postgres::session::Kind;
 use crate::route::is_of_people;
 
 /// The statement that reads an answer, and the portal that tries a client's values.
@@ -32,14 +32,14 @@ impl Questions {
         database: &mut Database<'_>,
     ) -> PgWireResult<bool> {
         let Parse { name, query, type_oids, .. } = message;
-        let (name, misspelt) = (name.unwrap_or_default(), misspelt(&query));
+        let (name, misspelt) = (name.unwrap_or_default(), self.misspelt(&query));
         let is_question = misspelt.is_some() || is_of_people(&query);
         if !is_question && self.prepared.contains_key(&name) {
             // It takes the question's name if `DEALLOCATE` has freed that.
             let mut message = BytesMut::new();
             frontend::parse(
                 &name,
-                &with_hidden_last(&query).unwrap_or(query),
+                &for_postgres(self.session.database, &query).unwrap_or(query),
                 type_oids,
                 &mut message,
             )?;
@@ -57,6 +57,9 @@ impl Questions {
         let Some(state) = State::read(database, before, &Names::Nothing).await? else {
             return Ok(true);
         };
+        if !self.read_lists(&query, database).await? {
+            return Ok(true);
+        }
         let described = database.answering(async {
             misspelt.map_or_else(|| self.adopt(&state), Err)?;
             let prepared = self.described(&query, &type_oids).await?;
@@ -110,6 +113,10 @@ impl Questions {
         let names =
             Names::Prepared(name.clone(), portal.clone().unwrap_or_default(), Box::new(made));
         let Some(state) = State::read(database, probe, &names).await? else { return Ok(true) };
+        let text = self.prepared[&name].asking.text.clone();
+        if !self.read_lists(&text, database).await? {
+            return Ok(true);
+        }
         let adopted = self.adopt(&state);
         let prepared = &self.prepared[&name];
         // After `DEALLOCATE` and `PREPARE`, the name may belong to another statement.

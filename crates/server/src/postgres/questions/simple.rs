@@ -8,13 +8,14 @@
 use bytes::BytesMut;
 use pgwire::error::PgWireResult;
 use postgres_protocol::message::frontend;
-use query::split::{self, tokens, with_hidden_last};
+use query::split::{self, tokens};
 
 use super::state::{Names, State, made_by};
 use super::{Beside, Questions};
 use crate::postgres::relay::database::{Database, REFUSED, bind};
 use crate::postgres::relay::protocol::{Block, Hears};
-use crate::postgres::session::misspelt;
+use crate::postgres::rewrites::for_postgres;
+
 use crate::route::is_of_people;
 
 const NO_SUCH_SAVEPOINT: &str = "3B001";
@@ -37,7 +38,7 @@ impl Questions {
     ) -> PgWireResult<bool> {
         // PostgreSQL reports invalid SQL with its own message.
         let Ok(statements) = split::statements(text) else { return Ok(false) };
-        if let Some(cause) = statements.iter().find_map(|statement| misspelt(statement)) {
+        if let Some(cause) = statements.iter().find_map(|statement| self.misspelt(statement)) {
             database.refuse(cause.into()).await?;
             return Ok(true);
         }
@@ -83,7 +84,9 @@ impl Questions {
                 None if is_of_people(statement) => self.question(statement, database).await?,
                 None => database
                     .query(
-                        with_hidden_last(statement).as_ref().unwrap_or(statement),
+                        for_postgres(self.session.database, statement)
+                            .as_ref()
+                            .unwrap_or(statement),
                         Hears::Results,
                     )
                     .await?
@@ -110,6 +113,9 @@ impl Questions {
         let Some(state) = State::read(database, BytesMut::new(), &names).await? else {
             return Ok(false);
         };
+        if !self.read_lists(statement, database).await? {
+            return Ok(false);
+        }
         let is_refused = state.is_refused
             || matches!(names, Names::Cursor(_, false)) && database.block() == Block::None;
         let mut beside = Beside::default();

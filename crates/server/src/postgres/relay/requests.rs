@@ -10,7 +10,7 @@ use pgwire::api::ConnectionHandle;
 use pgwire::error::{ErrorInfo, PgWireError, PgWireResult};
 use pgwire::tokio::server::MaybeTls;
 use query::Released;
-use query::split::with_hidden_last;
+
 use tokio::io::{AsyncWriteExt, BufWriter, split};
 use tokio::sync::{Notify, watch};
 
@@ -23,6 +23,7 @@ use crate::limits::process::yields;
 use crate::postgres::instead::rewritten;
 use crate::postgres::messages::{Messages, PIECE, in_time, statement_text};
 use crate::postgres::questions::Questions;
+use crate::postgres::rewrites::for_postgres;
 use crate::postgres::wrong;
 use crate::postmasters::Kept;
 use crate::service::{Asker, Service};
@@ -137,10 +138,12 @@ impl Relay {
             self.check_cursors().map_err(|cause| wrong::last(&cause))?;
         }
         if let Some(released) = released.as_ref().filter(|_| !text.is_empty()) {
-            database.notify(released.warnings_in(&String::from_utf8_lossy(text)));
+            let default_schema = self.asker.database.default_schema();
+            database.notify(released.notices_in(&String::from_utf8_lossy(text), default_schema));
         }
         let may_copy = text.windows(4).any(|letters| letters.eq_ignore_ascii_case(b"copy"));
         conversation.has_prepared_copy |= may_copy && kind == b'P';
+        let released = released.filter(|_| self.asker.database.has_releases());
         let message =
             rewritten(kind, message.clone(), |sql| released.as_ref()?.with_districts(sql));
         if let Some(questions) = &mut conversation.questions
@@ -148,7 +151,8 @@ impl Relay {
         {
             return Ok(());
         }
-        database.send(&rewritten(kind, message, with_hidden_last), Hears::All).await?;
+        let message = rewritten(kind, message, |sql| for_postgres(self.asker.database, sql));
+        database.send(&message, Hears::All).await?;
         // What the next message means depends on whether a copy begins.
         if may_copy && kind == b'Q' || conversation.has_prepared_copy && kind == b'E' {
             database.settle().await?;

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use std::time::Instant;
 
 use error::Result;
-use query::{ESTIMATES, FreeTable, Slice, TableMonth, estimates_named_in};
+use query::{ESTIMATES, FIGURES, FreeTable, Slice, TableMonth, estimates_named_in};
 
 use super::{PrivateDatabase, failed};
 use crate::postmasters::access::{Access, accesses};
@@ -69,19 +69,32 @@ impl PrivateDatabase {
             |name: &str| self.feed.table(name).map(|table| Arc::clone(&table.about.columns));
         let mut named = accesses(text, &columns_of);
         // A word such as `visits` is mostly a column, and a table's layout may compute all its estimates. So a table of
-        // estimates must be named with its schema, unless it may be sampled through the search path.
-        let qualified = estimates_named_in(text);
+        // estimates must stand in a FROM, unless it may be sampled.
+        let in_from = estimates_named_in(text, self.database.default_schema());
         let has_sample = text.to_ascii_lowercase().contains("tablesample");
-        if qualified.is_empty() && !has_sample {
-            return named;
+        let released: Vec<String> = named.keys().cloned().collect();
+        for schema in [ESTIMATES, FIGURES].into_iter().filter(|_| has_sample || !in_from.is_empty())
+        {
+            let estimates = accesses(text, &|name| {
+                let is_meant =
+                    in_from.iter().any(|table| table.schema == schema && table.name == name)
+                        || has_sample && released.iter().all(|other| other != name);
+                is_meant.then(|| columns_of(&feed_name(schema, name))).flatten()
+            });
+            named.extend(
+                estimates.into_iter().map(|(name, access)| (feed_name(schema, &name), access)),
+            );
         }
-        let estimates = accesses(text, &|name| {
-            let is_meant = qualified.iter().any(|table| table.name == name)
-                || has_sample && !named.contains_key(name);
-            is_meant.then(|| columns_of(&feed_name(ESTIMATES, name))).flatten()
-        });
-        let estimates = estimates.into_iter();
-        named.extend(estimates.map(|(name, access)| (feed_name(ESTIMATES, &name), access)));
+        // The lists beside them are no estimates.
+        for table in query::table_names(text) {
+            let name = feed_name(
+                table.schema.as_deref().unwrap_or(self.database.default_schema()),
+                &table.name,
+            );
+            if columns_of(&name).is_some() {
+                named.entry(name).or_insert(Access::Scan);
+            }
+        }
         named
     }
 
