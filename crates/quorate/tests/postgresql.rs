@@ -25,10 +25,14 @@ mod certificates;
 mod copies;
 #[path = "postgresql/database.rs"]
 mod database;
+#[path = "postgresql/dates.rs"]
+mod dates;
 #[path = "postgresql/differential.rs"]
 mod differential;
 #[path = "postgresql/estimates.rs"]
 mod estimates;
+#[path = "postgresql/figures.rs"]
+mod figures;
 #[path = "postgresql/hidden_cells.rs"]
 mod hidden_cells;
 #[path = "postgresql/limits.rs"]
@@ -423,7 +427,7 @@ fn whoever_reads_released_tables_has_a_postgresql_of_his_own() {
         ("SELECT 2.5::int, -2 ^ 2, 'abc' SIMILAR TO 'b', current_user".to_owned(), "3|4|f|olga"),
         ("CREATE TEMP TABLE own AS SELECT 1 AS a; SELECT a FROM own".to_owned(), "1"),
         // pgAdmin hides databases that PostgreSQL begins with.
-        ("SELECT string_agg(datname, ' ' ORDER BY datname), min(oid::int) >= 16384 FROM pg_database".to_owned(), "protected quorate|t"),
+        ("SELECT string_agg(datname, ' ' ORDER BY datname), min(oid::int) >= 16384 FROM pg_database".to_owned(), "figures protected quorate|t"),
     ] {
         assert_eq!(serving.ask("olga", &sql), answer, "{sql}");
     }

@@ -191,7 +191,7 @@ fn the_printed_line_reads_a_release(served: &Served) {
         // So few SIMs fill no district.
         client.query(&sql.replace("district", "area"), &[]).await.unwrap()
     });
-    assert!(!rows.is_empty() && rows.iter().all(|it| it.get::<_, i64>("customers") >= 50));
+    assert!(!rows.is_empty() && rows.iter().all(|it| it.get::<_, i64>("residents") >= 50));
 }
 
 fn an_authority_reads_the_twin_and_no_release(served: &Served) {

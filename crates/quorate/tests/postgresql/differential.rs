@@ -77,7 +77,7 @@ async fn outcome(client: &Client, sql: &str) -> Outcome {
     Outcome { columns: columns.map_err(state), rows: rows.map_err(state) }
 }
 
-async fn connect(config: &Config) -> Client {
+pub async fn connect(config: &Config) -> Client {
     let (client, connection) = config.connect(NoTls).await.unwrap();
     tokio::spawn(connection);
     client

@@ -35,10 +35,14 @@ impl Reply {
 
 /// What `/v1/estimate` answers a user, in a format.
 pub fn get(serving: &Serving, user: &str, query: &str, format: &str) -> Reply {
+    get_path(serving, user, &format!("/v1/estimate?{query}"), format)
+}
+
+pub fn get_path(serving: &Serving, user: &str, path: &str, format: &str) -> Reply {
     let login = base64::engine::general_purpose::STANDARD.encode(format!("{user}:{PASSWORD}"));
     let (mut socket, mut reply) = (TcpStream::connect(&serving.http).unwrap(), String::new());
     let request = format!(
-        "GET /v1/estimate?{query} HTTP/1.0\r\nHost: q\r\nAuthorization: Basic {login}\r\nAccept: {format}\r\n\r\n"
+        "GET {path} HTTP/1.0\r\nHost: q\r\nAuthorization: Basic {login}\r\nAccept: {format}\r\n\r\n"
     );
     socket.write_all(request.as_bytes()).unwrap();
     socket.read_to_string(&mut reply).unwrap();

@@ -64,7 +64,7 @@ fn tourists_and_day_visitors_are_counted_at_their_destinations_and_commuters_are
     );
     let nights = world.data(&[
         "query",
-        "SELECT place, CAST(day AS text) AS day FROM estimates.nights_by_day ORDER BY 2",
+        "SELECT place, CAST(day AS text) AS day FROM figures.nights_by_day WHERE kind <> 'all' AND nights > 0 ORDER BY 2",
     ]);
     let nights: Vec<String> = nights["rows"]
         .as_array()
@@ -93,7 +93,7 @@ fn a_series_of_displacement_grows_day_by_day_for_one_charge() {
         by_day.iter().map(|night| is_near(night, 2_000.0)).collect::<Vec<_>>(),
         [false, false, true, true]
     );
-    let sql = "SELECT DISTINCT place, value FROM estimates.sleeping_elsewhere_by_place";
+    let sql = "SELECT DISTINCT value FROM figures.sleeping_elsewhere_by_day_and_group WHERE sleeping_elsewhere > 0";
     let refuges = world.data(&["query", sql])["rows"].take();
     // The rule of subtraction of a policy with fixed prices hides a refuge that has nearly all.
     assert!(refuges.as_array().unwrap().iter().all(|row| row["value"] == BRISTOL), "{refuges}");

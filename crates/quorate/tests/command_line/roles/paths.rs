@@ -118,6 +118,7 @@ const ENDPOINTS: &[(&str, Route, Need)] = &[
     ("/metrics", Route::Http("/metrics"), Health),
     ("/v1/tables", Route::Http("/v1/tables"), Catalog),
     ("/v1/estimate", Route::Http("/v1/estimate?measure=residents&by=place"), Table),
+    ("/v1/places", Route::Http("/v1/places?measure=residents"), Table),
     ("/v1/notices", Route::Http("/v1/notices"), Reader),
     ("/v1/releases", Route::Http("/v1/releases"), Files),
     ("/v1/releases/{id}/{file}", Route::Http("/v1/releases/@0/data.csv"), File(0)),
@@ -130,6 +131,7 @@ const ENDPOINTS: &[(&str, Route, Need)] = &[
 const STATEMENTS: &[(&str, Need)] = &[
     ("SELECT max(people) AS n FROM released.residents", Table),
     ("SELECT max(residents) AS n FROM estimates.residents", Table),
+    ("SELECT max(residents) AS n FROM figures.residents", Table),
     ("SELECT COUNT(DISTINCT subscriber_id) AS n FROM subscriber", Question),
     ("SELECT subscriber_id FROM subscriber", Never),
     ("SELECT * FROM presence", Never),
