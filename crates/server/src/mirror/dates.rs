@@ -6,6 +6,7 @@
 //!
 //! An operator is found only on the search path, so each schema of a copy has them, and `public` too if we may write there.
 //! None takes a `varchar`: PostgreSQL would choose it for any two columns of that type.
+//! The catalogue's type `"char"` would fit ours and PostgreSQL's own equally well, and so gets plain operators of its own.
 
 use arrow::datatypes::{DataType, Field};
 use error::Result;
@@ -19,6 +20,9 @@ use crate::time_texts::{COMPARISONS, label_function};
 
 /// The schema of the domains and their functions, which everybody may use.
 const SCHEMA: &str = "quorate_dates";
+
+/// Clients compare the catalogue's letters with texts, as in `relkind = ANY (ARRAY['r', 'p'])`.
+const LETTERS: [[&str; 2]; 2] = [["\"char\"", "text"], ["text", "\"char\""]];
 
 /// The domain of a table's column, if it holds such texts.
 pub(super) fn domain_of(table: &str, column: &Field) -> Option<String> {
@@ -73,18 +77,24 @@ pub(super) async fn prepare(work: &Transaction<'_>) -> Result<()> {
              format('%L is not written as the values of this column are: put it on the right of the comparison', $1); END$f$"
         ),
     ];
+    let function = |name: &str, [left, right]: [&str; 2], body: String| {
+        format!(
+            "CREATE FUNCTION {SCHEMA}.{name}({left}, {right}) RETURNS boolean LANGUAGE sql IMMUTABLE \
+             PARALLEL SAFE AS $f$SELECT {body}$f$"
+        )
+    };
     for kind in TimeText::ALL {
         all.push(format!("CREATE DOMAIN {} AS text", domain(kind)));
         all.push(label_function(SCHEMA, kind));
         for (name, sign) in COMPARISONS {
             all.extend(operands(kind).into_iter().map(|[left, right]| {
-                let body = comparison(kind, sign, left == "text");
-                format!(
-                    "CREATE FUNCTION {SCHEMA}.{name}({left}, {right}) RETURNS boolean LANGUAGE sql IMMUTABLE \
-                     PARALLEL SAFE AS $f$SELECT {body}$f$"
-                )
+                function(name, [&left, &right], comparison(kind, sign, left == "text"))
             }));
         }
+    }
+    for (name, sign) in COMPARISONS {
+        let as_texts = format!("$1::text OPERATOR(pg_catalog.{sign}) $2::text");
+        all.extend(LETTERS.map(|operands| function(name, operands, as_texts.clone())));
     }
     let may_write =
         "SELECT FROM pg_namespace WHERE nspname = 'public' AND has_schema_privilege(oid, 'CREATE')";
@@ -143,7 +153,8 @@ pub(super) fn without_operators(schema: &str) -> String {
 }
 
 fn every_operator() -> impl Iterator<Item = ((&'static str, &'static str), [String; 2])> {
-    let all_operands = || TimeText::ALL.into_iter().flat_map(operands);
+    let letters = || LETTERS.map(|operands| operands.map(str::to_owned));
+    let all_operands = move || TimeText::ALL.into_iter().flat_map(operands).chain(letters());
     COMPARISONS
         .into_iter()
         .flat_map(move |sign| all_operands().map(move |operands| (sign, operands)))

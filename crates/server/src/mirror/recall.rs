@@ -190,7 +190,10 @@ async fn take_out(
     open: &BTreeMap<String, OpenSchema>,
 ) -> Result<u64> {
     let (mut all, mut sessions_ended) = (Vec::new(), Ok(()));
-    for (schema, products) in written(client).await.map_err(still_shown)? {
+    let mut schemas = Vec::from_iter(written(client).await.map_err(still_shown)?);
+    schemas.sort_by_key(|(schema, _)| reader_of(schema));
+    let (mut schemas, mut has_lost_rows) = (schemas.into_iter().peekable(), false);
+    while let Some((schema, products)) = schemas.next() {
         let mut done =
             vec![step(client, async |work| identify(work, &schema).await.map(|()| 0)).await];
         // One transaction wrote all tables of a schema, for the same places.
@@ -223,9 +226,12 @@ async fn take_out(
                 done.push(step(client, async |work| empty(work, &table.name).await).await);
             }
         }
-        // After the rows are gone, so that no new session can take them.
-        if let Some(role) = reader_of(&schema)
-            && done.iter().flatten().any(|rows| *rows > 0)
+        // After the rows are gone from all its schemas, so that no new session of the reader can take them.
+        has_lost_rows |= done.iter().flatten().any(|rows| *rows > 0);
+        let reader = reader_of(&schema);
+        if schemas.peek().is_none_or(|(next, _)| reader_of(next) != reader)
+            && std::mem::take(&mut has_lost_rows)
+            && let Some(role) = reader
         {
             sessions_ended = sessions_ended.and(sessions::end_all(client, &role).await);
         }
