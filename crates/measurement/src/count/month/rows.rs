@@ -165,6 +165,12 @@ impl Life<'_> {
             }
             habit.days |= day;
         }
+        // Silences hide no more days than were loaded.
+        let loaded = f32::from(u8::try_from(self.ground.days.len()).unwrap_or(u8::MAX));
+        for habit in habits.iter_mut() {
+            let seen = f32::from(u8::try_from(habit.days.count_ones()).unwrap_or(u8::MAX));
+            habit.missed_days = habit.missed_days.min((loaded - seen).max(0.0));
+        }
         habits.sort_unstable_by_key(|it| it.district);
     }
 

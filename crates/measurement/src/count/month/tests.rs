@@ -339,6 +339,8 @@ fn a_person_is_new_in_a_district_with_one_day_and_has_returned_with_two() {
     let weekends: Vec<&str> = (0..15).map(|it| if it % 7 < 2 { twice } else { AT_HOME }).collect();
     assert_eq!(frequency(&weekends[..9]), (8, 1), "four days");
     assert_eq!(frequency(&weekends), (10, 2));
+    let glimpse = "2:00-2:05@0 10:00-11:00@4";
+    assert_eq!(frequency(&[glimpse; 4]), (4, 1), "silences add no fifth day to four");
 }
 
 #[test]
