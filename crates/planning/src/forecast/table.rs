@@ -22,7 +22,7 @@ pub type BinsRead = BTreeMap<Dimension, BTreeSet<String>>;
 pub struct ExpectedTable {
     /// The people of its largest group, which a sample may lack.
     pub largest: f64,
-    /// Whether no release tells of its rows, or of those of a cohort.
+    /// Whether no release tells of its rows, or of those of a cohort. None tells of a person's totals.
     pub rests_on_habits: bool,
     /// The people of the groups that were asked for, or of a sample of them; the largest first.
     pub groups: Vec<f64>,
@@ -98,7 +98,7 @@ impl ExpectedTable {
             };
             let factors = own.corrections.iter_mut().map(|it| it.factor(&cell, all));
             let members =
-                cohorts.iter_mut().map(|(cohort, rows)| rows.members(cohort, &cell, model));
+                cohorts.iter_mut().map(|(cohort, rows)| rows.members(cohort, plan, &cell, model));
             Some(Group {
                 positions,
                 people: people * factors.chain(members).product::<f64>(),
@@ -136,7 +136,9 @@ impl ExpectedTable {
         let groups_a_person = (scale * uncorrected / in_any.max(1.0)).max(1.0);
         Self {
             rests_on_habits: own.rests_on_habits()
-                || cohorts.iter().any(|(_, rows)| rows.rests_on_habits()),
+                || cohorts
+                    .iter()
+                    .any(|(cohort, rows)| rows.rests_on_habits() || total_of(cohort).is_some()),
             largest: largest.map_or(0.0, |group| group.people),
 
             asked: float(groups.len()) / possible.max(f64::MIN_POSITIVE),
@@ -215,15 +217,28 @@ impl<'all> Selected<'all> {
     }
 
     /// The share of a cell's people who are in the cohort of these rows; it depends on who they are and where they live.
-    fn members(&mut self, cohort: &Cohort, cell: &[&Part], model: &Model<'_>) -> f64 {
+    fn members(
+        &mut self,
+        cohort: &Cohort,
+        plan: &PrivatePlan,
+        cell: &[&Part],
+        model: &Model<'_>,
+    ) -> f64 {
         let person: Vec<&Part> =
             cell.iter().copied().filter(|it| it.dimension.partitions_people()).collect();
         let filters: Vec<&Part> = self.filters.iter().collect();
-        let everybody = model.people(&model.scope(View::Subscriber, []), &person).max(1.0);
-        let factor: f64 = self.corrections.iter_mut().map(|it| it.factor(&filters, 1)).product();
-        let mut share = (factor * model.people(&self.scope, &[&person[..], &filters].concat())
-            / everybody)
-            .min(0.98);
+        // Whoever has a row of the question has one of a cohort that asks for no more, and must not be thinned twice.
+        let is_implied = cohort.view == plan.view
+            && filters_of_rows(cohort).all(|filter| plan.filters.contains(filter))
+            && (cohort.joint.is_none() || cohort.joint == plan.selection().joint);
+        let mut share = 1.0;
+        if !is_implied {
+            let everybody = model.people(&model.scope(View::Subscriber, []), &person).max(1.0);
+            let factor: f64 =
+                self.corrections.iter_mut().map(|it| it.factor(&filters, 1)).product();
+            let members = factor * model.people(&self.scope, &[&person[..], &filters].concat());
+            share = (members / everybody).min(0.98);
+        }
         if let Some((total, ranges)) = total_of(cohort) {
             share *= habits::of_totals(
                 cohort.view,

@@ -144,7 +144,10 @@ impl QuerySession<'_> {
             if spent <= steps.allowance {
                 let half_gain = 2.0_f64.powf(f64::from(steps.halvings - halvings) / 4.0);
                 let stalls_at = error.map_or(f64::INFINITY, |error| error / half_gain);
-                return Ok(Some((Steps { halvings, pilot: None, stalls_at, spent, ..steps }, priced)));
+                return Ok(Some((
+                    Steps { halvings, pilot: None, stalls_at, spent, ..steps },
+                    priced,
+                )));
             }
         }
         Ok(None)
@@ -167,7 +170,8 @@ impl QuerySession<'_> {
     }
 
     /// How often the price must be doubled for the policy's accuracy. Each doubling divides an error by √2.
-    fn doublings(&self, error: Option<f64>) -> u32 { let Some(error) = error else { return DOUBLINGS_IN_THE_DARK };
+    fn doublings(&self, error: Option<f64>) -> u32 {
+        let Some(error) = error else { return DOUBLINGS_IN_THE_DARK };
         let excess = error / self.default_error();
         if excess <= TOLERANCE {
             return 0;
@@ -203,7 +207,10 @@ struct GroupError {
 
 fn errors(answer: &Publication, readings: &Readings) -> Vec<GroupError> {
     let sheet = &answer.sheet;
-    let relative = |it: Estimate| float(it.hi - it.lo) / 2.0 / float(it.value.max(1));
+    // Near the threshold an interval reaches far down, which says nothing about the noise, and ends at the next step.
+    let relative = |it: Estimate| {
+        (float(it.hi - it.lo) / 2.0).min(float(it.hi - it.value)) / float(it.value.max(1))
+    };
     let of_row = |row: &Row| {
         let lacks_quantiles = sheet.quantiles.is_some() && row.quantiles.is_empty();
         let sums = row.sums.iter().map(|sum| sum.map_or(f64::INFINITY, relative));
