@@ -5,6 +5,7 @@
 //! other way of asking gets.
 
 mod columns;
+mod gaps;
 mod rows;
 mod views;
 
@@ -110,7 +111,28 @@ impl TidyTable {
     pub fn kinds(&self, geography: &Geography) -> Vec<String> {
         let subjects = self.subjects(geography).into_iter();
         let kinds = subjects.map(|subject| self.kind_of(subject, geography));
-        kinds.chain(self.has_totals().then(|| ALL_PLACES.to_owned())).collect()
+        let pools = (self.split.ends == Ends::Destination).then_some(rows::POOL);
+        let others = pools.into_iter().chain(self.has_totals().then_some(ALL_PLACES));
+        kinds.chain(others.map(str::to_owned)).collect()
+    }
+
+    /// Whether a row is a sum of the flows that end in a place.
+    #[must_use]
+    pub fn is_by_destination(&self) -> bool {
+        self.split.ends == Ends::Destination
+    }
+
+    /// The column of the second place or site, if hidden pairs share a row.
+    #[must_use]
+    pub fn second_of_pairs(&self) -> Option<&'static str> {
+        let is_second = |key: &Dimension| {
+            key.is_second_site() || [Dimension::AlsoIn, Dimension::AlsoInLad].contains(key)
+        };
+        match self.split.ends {
+            _ if self.is_view() => None,
+            Ends::Both => Some("to_place"),
+            _ => self.split.breakdowns.iter().any(is_second).then_some("value"),
+        }
     }
 
     /// Whether it has one row for each place and month, as a map needs.

@@ -135,7 +135,7 @@ fn a_copy_is_what_was_published_and_each_partner_sees_its_own() {
         database.ask("SELECT count(*), sum(people), count(people) FROM released.residents");
     assert_eq!(released.lines().nth(1).unwrap().replace(',', "|"), copied);
     // A partner has what its agreement says, and no more.
-    assert_eq!(database.ask("SELECT string_agg(tablename, ' ' ORDER BY 1) FROM pg_tables WHERE schemaname = 'released_uni_leeds' AND tablename !~ '^residents__'"), "residents residents_all");
+    assert_eq!(database.ask("SELECT string_agg(tablename, ' ' ORDER BY 1) FROM pg_tables WHERE schemaname = 'released_uni_leeds' AND tablename !~ '^residents__|^dim_'"), "residents residents_all");
     assert_eq!(database.ask("SELECT count(*) FROM released_uni_leeds.residents__district WHERE district NOT LIKE 'SG%'"), "0");
     assert_eq!(database.ask("SELECT count(*) FROM released_uni_leeds.residents WHERE district NOT IN ('all') AND district NOT LIKE 'SG%'"), "0");
     assert_eq!(

@@ -6,7 +6,7 @@ use error::Result;
 use jiff::civil::Date;
 use publication::dimension::{DAY_TYPES, Dimension};
 
-use super::Estimator;
+use super::{Estimator, Layout};
 use crate::calendar::measured_days;
 use crate::estimate::{Answer, Estimate, State};
 use crate::measure::OverDays;
@@ -26,11 +26,14 @@ impl<'published> Estimator<'published> {
         else {
             return Ok(Some(answer));
         };
+        let mut others = Vec::new();
         for layout in self.alternatives_to(request, chosen)? {
-            let sums =
-                self.count_in(request, &[layout])?.into_iter().flat_map(|other| other.estimates);
+            others.extend(self.count_in(request, &[layout])?.map(|other| other.estimates));
+        }
+        others.push(self.sums_of_dates(request, chosen)?);
+        for sums in others {
             let mut sums: HashMap<Vec<String>, Estimate> =
-                sums.map(|sum| (sum.labels.clone(), sum)).collect();
+                sums.into_iter().map(|sum| (sum.labels.clone(), sum)).collect();
             for sum in answer.estimates.iter_mut().filter(|sum| sum.lacks_parts) {
                 let is_fuller = |other: &Estimate| {
                     other.value() > sum.value()
@@ -42,6 +45,25 @@ impl<'published> Estimator<'published> {
             }
         }
         Ok(Some(answer))
+    }
+
+    /// A month's counts as the sums of their dates, if the measure adds up over days and the same release has these.
+    fn sums_of_dates(&self, request: &Request, chosen: &Layout<'_>) -> Result<Vec<Estimate>> {
+        let dated =
+            request.clone().during(When::Month(chosen.release.period.parse()?)).by(Dimension::Day);
+        let is_of_month =
+            !matches!(request.when, When::Days(_)) && dated.by.len() > request.by.len();
+        if !is_of_month || request.measure.counted().over_days != OverDays::Sum {
+            return Ok(Vec::new());
+        }
+        let mut layouts = self.choose(&dated, None)?;
+        layouts.retain(|layout| layout.release.id == chosen.release.id);
+        let dates = self.count_in(&dated, &layouts)?.into_iter().flat_map(|dates| dates.estimates);
+        let mut dates_of = HashMap::<Vec<String>, Vec<Estimate>>::new();
+        for date in dates.filter(|date| date.state != State::NotMeasured) {
+            dates_of.entry(date.labels[..request.by.len()].to_vec()).or_default().push(date);
+        }
+        Ok(dates_of.into_iter().map(|(labels, dates)| Estimate::sum(labels, dates)).collect())
     }
 
     /// The means of working days and of free days from a table by date, for a measure without one by the kind of day.

@@ -25,7 +25,7 @@ const FIELDS: &str =
 impl Request {
     /// From fields such as `measure=visits`, `place=LU1`, `period=2026-W41` and `against=before`.
     ///
-    /// Lists are separated by commas, or a field is repeated. Any key of a release may be a field, and confines the request.
+    /// Lists are separated by commas, or a field is repeated; double quotes keep a name with a comma whole. Any key of a release may be a field, and confines the request.
     ///
     /// # Errors
     /// `I52`, naming the field and what it may be.
@@ -41,9 +41,9 @@ impl Request {
         };
         let list = |name: &str| -> Vec<&str> {
             // The name of a category may have a comma.
-            let is_separator = |character| character == ',' && name != Dimension::Category.name();
-            let items = values(name).into_iter().flat_map(|value| value.split(is_separator));
-            items.map(str::trim).filter(|item| !item.is_empty()).collect()
+            let is_list = name != Dimension::Category.name();
+            let items = values(name).into_iter().flat_map(|value| items(value, is_list));
+            items.filter(|item| !item.is_empty()).collect()
         };
         let mut request = Self::new(measure_named(single("measure")?.unwrap_or_default())?);
         let places = Places { measure: request.measure, geography };
@@ -102,6 +102,16 @@ impl Request {
         request.check()?;
         Ok(request)
     }
+}
+
+/// The items of a list, without their blanks and quotes.
+fn items(value: &str, is_list: bool) -> impl Iterator<Item = &str> {
+    let mut is_quoted = false;
+    let is_separator = move |character| {
+        is_quoted ^= character == '"';
+        character == ',' && is_list && !is_quoted
+    };
+    value.split(is_separator).map(|item| item.trim().trim_matches('"'))
 }
 
 fn measure_named(name: &str) -> Result<&'static Measure> {
@@ -237,5 +247,14 @@ impl Places<'_> {
                 )
             }),
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn quotes_keep_a_name_with_a_comma_whole() {
+        let items: Vec<&str> = super::items("Mall, \"High St, Luton\",Park", true).collect();
+        assert_eq!(items, ["Mall", "High St, Luton", "Park"]);
     }
 }

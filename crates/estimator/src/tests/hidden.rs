@@ -55,6 +55,23 @@ fn the_total_of_a_table_of_pairs_bounds_its_few_small_cells() {
 }
 
 #[test]
+fn a_month_that_lacks_a_place_is_the_sum_of_its_dates_where_those_lack_none() {
+    let (places, dates) = ((D::PresentIn, &DISTRICTS[..]), ["2026-10-01", "2026-10-02"]);
+    let mut release = Release::new("footfall", "2026-10", "1-2")
+        .with(&[places], &["rows"], |row| if row[0] == "LU7" { 0.0 } else { 2_000.0 })
+        .with(&[places, (D::Day, &dates)], &["rows"], |_| 1_000.0);
+    release.manifest.cells_withdrawn = 1;
+    let operator = Operator::of([release]);
+    let month = operator.one(&Request::new(&VISITS));
+    let by_day = operator.all(&Request::new(&VISITS).by(D::Day));
+    let of_dates: f64 = by_day.iter().filter_map(crate::Estimate::value).sum();
+    assert!(
+        !month.lacks_parts && (month.value().unwrap() / of_dates - 1.0).abs() < 0.01,
+        "{month:?}"
+    );
+}
+
+#[test]
 fn a_day_that_was_not_measured_makes_a_sum_a_lower_bound() {
     let operator = Operator::of([Release::footfall("2026-10", "1-14", |_, _| 1_000.0)]);
     let week = operator

@@ -48,6 +48,22 @@ fn a_level_with_several_roles_has_one_row_for_each_place() {
 }
 
 #[test]
+fn a_breakdown_that_a_month_lacks_has_rows_that_say_so() {
+    let operator = Operator::of([Release::footfall("2026-10", "1-31", |_, _| 2_000.0)]);
+    let estimator = Estimator::new(&operator).unwrap();
+    let table = TidyTable::named(FIGURES, "daily_visitors_by_hour").unwrap();
+    let column = |name| table.columns().iter().position(|column| column.name == name).unwrap();
+    let rows = table.rows(&estimator, "2026-10".parse().unwrap()).unwrap();
+    let of_first: Vec<_> =
+        rows.iter().filter(|row| row[column("place")] == rows[0][column("place")]).collect();
+    assert_eq!(of_first.len(), 2 * 24);
+    for row in of_first {
+        assert_eq!(row[column("state")].as_deref(), Some("not_measured"));
+        assert_eq!(row[column("daily_visitors")], None);
+    }
+}
+
+#[test]
 fn the_manual_names_every_table() {
     let manual = include_str!("../../../../docs/figures.md");
     for table in TABLES.iter().filter(|table| table.schema == FIGURES) {

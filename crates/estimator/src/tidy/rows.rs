@@ -7,6 +7,7 @@ use jiff::ToSpan;
 use jiff::civil::{Date, Weekday};
 use publication::Period;
 use publication::dimension::Dimension;
+use publication::pools::is_pool;
 
 use super::TidyTable;
 use super::columns::{Content, End, Position};
@@ -26,7 +27,10 @@ pub type Row = Vec<Option<String>>;
 pub const ALL_PLACES: &str = "all";
 
 /// The second place or site in the row that stands for all pairs without a row of their own.
-const OTHER_PAIRS: &str = "other";
+pub(super) const OTHER_PAIRS: &str = "other";
+
+/// The kind of a row about small places that are counted together.
+pub(super) const POOL: &str = "pool";
 
 /// One request of a table, with what its keys are for.
 struct TableRequest {
@@ -45,7 +49,8 @@ struct RowWriter<'all> {
     table: &'all TidyTable,
     estimator: &'all Estimator<'all>,
     asked: &'all TableRequest,
-    answer: &'all Answer<'all>,
+    /// None if the month has no table for it.
+    answer: Option<&'all Answer<'all>>,
     shares: Figures,
     indexes: Figures,
 }
@@ -115,25 +120,33 @@ impl TidyTable {
         if lacks_total && is_of_places {
             return Ok(Vec::new());
         }
-        let Some(answer) = estimator.estimate(&asked.request)? else { return Ok(Vec::new()) };
+        let answer = estimator.estimate(&asked.request)?;
+        let estimates = answer.as_ref().map_or(&[][..], |answer| &answer.estimates);
         let writer = RowWriter {
             table: self,
             estimator,
             asked,
-            answer: &answer,
+            answer: answer.as_ref(),
             shares: self.figures_in(Form::Share, estimator, asked)?,
             indexes: self.figures_in(Form::Index, estimator, asked)?,
         };
         let second = asked.second_of_pair();
         let lists_hidden = !self.is_view() && second.is_none();
-        let listed = answer.estimates.iter();
+        let listed = estimates.iter();
         let listed = listed.filter(|estimate| lists_hidden || estimate.state == State::Published);
-        let others = second.filter(|_| !self.is_view()).map(|at| self.other_pairs(&answer, at));
+        let mut others = Vec::new();
+        if !self.is_view() && asked.subject.is_some() {
+            others.extend(second.into_iter().flat_map(|at| self.other_pairs(estimates, at)));
+            let state = if answer.is_some() { State::Withheld } else { State::NotMeasured };
+            let subjects = estimates.iter().map(|estimate| estimate.labels[0].as_str()).collect();
+            let gaps = super::gaps::unlisted(estimator, &asked.request, &subjects)?.into_iter();
+            others.extend(gaps.map(|labels| Estimate::absent(labels, state, self.measure.unit)));
+        }
         let columns = self.columns();
         let row = |estimate: &Estimate| -> Row {
             columns.iter().map(|column| writer.text(column.content, estimate)).collect()
         };
-        Ok(listed.chain(others.iter().flatten()).map(row).collect())
+        Ok(listed.chain(&others).map(row).collect())
     }
 
     /// The shares or the indexes of a request, if the table and the breakdown have them.
@@ -154,9 +167,9 @@ impl TidyTable {
     }
 
     /// A country has millions of hidden pairs. So one row stands for all those of a place, at each of the other labels.
-    fn other_pairs(&self, answer: &Answer<'_>, second: usize) -> Vec<Estimate> {
+    fn other_pairs(&self, estimates: &[Estimate], second: usize) -> Vec<Estimate> {
         let mut all = BTreeSet::new();
-        for estimate in &answer.estimates {
+        for estimate in estimates {
             let mut labels = estimate.labels.clone();
             OTHER_PAIRS.clone_into(&mut labels[second]);
             all.insert(labels);
@@ -189,13 +202,18 @@ impl TableRequest {
 
 impl RowWriter<'_> {
     fn text(&self, content: Content, estimate: &Estimate) -> Option<String> {
-        let Self { table, asked, answer, .. } = self;
+        let Self { table, asked, answer, .. } = *self;
         let geography = self.estimator.published.geography();
         match content {
             Content::Period => Some(asked.month.to_string()),
             Content::Month => Some(asked.month.first_day().to_string()),
             Content::Week => self.named_days()?.first().map(ToString::to_string),
             Content::Day => Some(self.code(Position::Key(Dimension::Day), estimate).to_owned()),
+            Content::SubjectKind
+                if table.is_by_destination() && is_pool(self.code(Position::Subject, estimate)) =>
+            {
+                Some(POOL.to_owned())
+            }
             Content::SubjectKind => Some(
                 asked.subject.map_or(ALL_PLACES.to_owned(), |key| table.kind_of(key, geography)),
             ),
@@ -213,8 +231,8 @@ impl RowWriter<'_> {
             }
             Content::Figure(_, end) => written(estimate.figure()?, end, estimate.unit),
             Content::State => Some(estimate.state_name().to_owned()),
-            Content::Against => answer.against.clone(),
-            Content::FirstDayAgainst => first_day(answer.against.as_deref()?),
+            Content::Against => answer?.against.clone(),
+            Content::FirstDayAgainst => first_day(answer?.against.as_deref()?),
             Content::Change(end) => written(change_of(estimate)?.percent, end, Unit::Percent),
             Content::NotComparable => match estimate.comparison.as_ref()? {
                 Comparison::Break(obstacle) => Some(obstacle.name().to_owned()),
@@ -222,10 +240,10 @@ impl RowWriter<'_> {
             },
             Content::DaysCompared => change_of(estimate)?.days.map(|days| days.to_string()),
             Content::Counts => {
-                Some(if answer.basis == Basis::Adults { "adults" } else { "customers" }.to_owned())
+                Some(if answer?.basis == Basis::Adults { "adults" } else { "customers" }.to_owned())
             }
             Content::Days => self.measured_days(estimate).map(|days| days.to_string()),
-            Content::Release => answer.releases.first().map(|release| release.id.clone()),
+            Content::Release => answer?.releases.first().map(|release| release.id.clone()),
         }
     }
 
@@ -237,7 +255,7 @@ impl RowWriter<'_> {
         if self.table.split.grain == Grain::Day {
             return Some(usize::from(estimate.state != State::NotMeasured));
         }
-        let of_release = || self.answer.releases.first()?.days().map(|days| days.loaded);
+        let of_release = || self.answer?.releases.first()?.days().map(|days| days.loaded);
         self.named_days().map(<[Date]>::len).or_else(of_release)
     }
 
@@ -254,7 +272,10 @@ impl RowWriter<'_> {
 
     fn name(&self, position: Position, estimate: &Estimate) -> String {
         let code = self.code(position, estimate);
-        let key = self.asked.position(position).map(|at| self.answer.by[at]);
+        let key = self
+            .asked
+            .position(position)
+            .map(|at| self.answer.map_or(self.asked.request.by[at], |answer| answer.by[at]));
         let name = key.and_then(|key| self.estimator.published.name(key, code));
         name.unwrap_or_else(|| code.to_owned())
     }

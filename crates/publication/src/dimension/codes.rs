@@ -40,6 +40,15 @@ pub struct Codes {
     pools: Arc<ReleasePools>,
 }
 
+impl Dimension {
+    /// Its labels, if they are the same for every operator; none for places, zones and sites.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn declared_labels(self) -> Vec<String> {
+        declared(self).labels.to_vec()
+    }
+}
+
 /// The list of a dimension whose values the model declares; empty for any other.
 fn declared(dimension: Dimension) -> CodeList {
     let owned = |words: &[&str]| words.iter().map(|&it| it.to_owned()).collect::<Vec<_>>();

@@ -82,12 +82,15 @@ impl Scope<'_> {
 
     /// Rewrites the operands of one comparison; whether any has changed.
     fn compare(&self, operands: &mut [&mut Expr], is_ordered: bool) -> Result<bool> {
-        let kind = operands.iter().find_map(|operand| time_text(operand, self.inputs));
-        let Some(kind) = kind else { return Ok(self.cut_written_times(operands)) };
         let has_time = operands.iter().any(|operand| self.data_type(operand).is_temporal());
+        let kind_of = |operand: &Expr| {
+            if has_time { self.beside_a_time(operand) } else { time_text(operand, self.inputs) }
+        };
+        let kind = operands.iter().find_map(|operand| kind_of(operand));
+        let Some(kind) = kind else { return Ok(self.cut_written_times(operands)) };
         for operand in operands {
             let written = std::mem::take(&mut **operand);
-            **operand = match time_text(&written, self.inputs) {
+            **operand = match kind_of(&written) {
                 Some(own) if has_time => as_date(written, own)?,
                 // The rows that are not by day lie in no range of days.
                 Some(TimeText::Day) if is_ordered && kind == TimeText::Day => {
@@ -121,13 +124,20 @@ impl Scope<'_> {
     fn as_times(&self, arguments: &mut [Expr]) -> Result<bool> {
         let mut is_changed = false;
         for argument in arguments {
-            if let Some(kind) = time_text(argument, self.inputs) {
+            if let Some(kind) = self.beside_a_time(argument) {
                 let date = as_date(argument.clone(), kind)?;
                 *argument = cast_to(date, DataType::Timestamp(TimeUnit::Nanosecond, None));
                 is_changed = true;
             }
         }
         Ok(is_changed)
+    }
+
+    /// Where a time is expected, any text with the name `day` is a day, whatever table it comes from.
+    fn beside_a_time(&self, expression: &Expr) -> Option<TimeText> {
+        let is_day = matches!(expression, Expr::Column(column) if column.name == "day")
+            && self.data_type(expression).is_string();
+        time_text(expression, self.inputs).or(is_day.then_some(TimeText::Day))
     }
 
     fn data_type(&self, expression: &Expr) -> DataType {

@@ -2,6 +2,7 @@
 
 use datafusion::sql::sqlparser::tokenizer::Token;
 use estimator::tidy::{ALL_PLACES, TidyTable};
+use publication::dimension::Dimension;
 
 use super::Released;
 use crate::parse::tokens::{Text, tokens_of_long_text};
@@ -25,6 +26,7 @@ impl Released {
         if (0..all.len()).any(adds_up) {
             notices.extend(tables.iter().filter_map(|table| self.misleading_sum(table, &text)));
         }
+        notices.extend(tables.iter().filter_map(|table| pooled_or_hidden(table, &text)));
         notices.dedup();
         notices
     }
@@ -83,6 +85,37 @@ impl Released {
     }
 }
 
+/// Small flows and small pairs have no row of their own, which a statement about one of them should know.
+fn pooled_or_hidden(table: &TidyTable, text: &Text<'_>) -> Option<String> {
+    let name = &table.name;
+    if table.is_by_destination() {
+        return Some(format!(
+            "{FIGURES}.{name} lacks the small flows that are counted together, as kind = 'pool'; a partial figure is \
+             a lower bound, and cannot be subtracted from another. A question in the database protected counts whole destinations"
+        ));
+    }
+    let is_home = |token: &Token| matches!(token, Token::SingleQuotedString(name) if name.starts_with("home_"));
+    let is_of_places = table.measure.subjects.contains(&Dimension::PresentIn);
+    if is_of_places
+        && table.source.is_none()
+        && table.has_breakdowns()
+        && text.all.iter().any(|(token, _)| is_home(token))
+    {
+        return Some(format!(
+            "homes with few people are counted together in {FIGURES}.{name}, under names that begin with 'others'. \
+             A question in the database protected may tell more of them apart"
+        ));
+    }
+    let second = table.second_of_pairs()?;
+    let is_chosen = |at: usize| *text.token(at + 1) == Token::Eq || text.word(at + 1) == "IN";
+    uses(text, second).any(is_chosen).then(|| {
+        format!(
+            "a hidden pair has no row of its own in {FIGURES}.{name}, but is in that with {second} = 'other'. \
+             A question in the database protected may count it"
+        )
+    })
+}
+
 fn uses(text: &Text<'_>, column: &str) -> impl Iterator<Item = usize> {
     (0..text.all.len()).filter(move |at| text.name(*at).as_deref() == Some(column))
 }
@@ -104,14 +137,27 @@ mod tests {
 
     #[test]
     fn a_sum_is_told_each_reason_that_it_has_not_ruled_out() {
-        let reasons =
-            ["each kind", "each breakdown", "one person", "are NULL", "no row", "the kinds are"];
+        let reasons = [
+            "each kind",
+            "each breakdown",
+            "one person",
+            "are NULL",
+            "no row",
+            "the kinds are",
+            "hidden pair",
+            "lower bound",
+            "homes with",
+        ];
         for (sql, expected) in [
             ("SELECT residents FROM residents WHERE kind = 'district'", ""),
             (
                 "SELECT SUM(residents) FROM residents JOIN places USING (kind, place)",
                 "each kind, are NULL",
             ),
+            ("SELECT * FROM shared_audience WHERE value = 'gov.uk'", "hidden pair"),
+            ("SELECT * FROM commuters_by_pair WHERE place = 'LU1'", ""),
+            ("SELECT * FROM visitors_by_group WHERE breakdown = 'home_district'", "homes with"),
+            ("SELECT * FROM commuters_by_destination", "lower bound"),
             ("SELECT kind, state, SUM(residents) FROM residents GROUP BY 1, 2", ""),
             ("SELECT AVG(visits) FROM visits_by_day WHERE place = $1", "are NULL"),
             (
@@ -123,8 +169,10 @@ mod tests {
                 "no row, the kinds are",
             ),
         ] {
-            let told =
-                Released::none().notices_of(&estimates_named_in(sql, "figures"), sql).concat();
+            let told = Released::none()
+                .notices_of(&estimates_named_in(sql, "figures"), sql)
+                .concat()
+                .replace("no row of its own", "");
             let found: Vec<&str> =
                 reasons.into_iter().filter(|reason| told.contains(reason)).collect();
             assert_eq!(found.join(", "), expected, "{sql}");

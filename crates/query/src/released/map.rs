@@ -44,8 +44,10 @@ impl<'fields> MapRequest<'fields> {
             match name.as_str() {
                 "kind" => request.kind = Some(value),
                 "measure" => request.table = Some(table_of(value)?),
-                "month" | "period" => request.month = Some(value.get(.."2026-10".len()).unwrap_or(value)),
-_ => {
+                "month" | "period" => {
+                    request.month = Some(value.get(.."2026-10".len()).unwrap_or(value));
+                }
+                _ => {
                     return Err(wrong(
                         format!("a map has no parameter `{name}`"),
                         ["kind", "measure", "month"],

@@ -157,7 +157,8 @@ impl QuerySession<'_> {
             expected: least,
             least_for_accuracy,
             least_for_a_figure,
-            stalls_at: f64::INFINITY, spent: 0,
+            stalls_at: f64::INFINITY,
+            spent: 0,
             allowance,
         };
         self.begin_at(planned, steps)
@@ -316,7 +317,8 @@ impl QuerySession<'_> {
             halvings: usual.max(least),
             pilot: None,
             expected: usual.max(least),
-            stalls_at: f64::INFINITY, spent: 0,
+            stalls_at: f64::INFINITY,
+            spent: 0,
             least_for_accuracy: affordable.max(least),
             least_for_a_figure: affordable.saturating_sub(DOUBLINGS_FOR_A_FIGURE).max(least),
             allowance,

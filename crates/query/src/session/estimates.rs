@@ -19,7 +19,8 @@ impl QuerySession<'_> {
     #[doc(hidden)]
     pub fn estimate(&self, fields: &[(String, String)]) -> Result<Estimated> {
         self.run.allow(&self.partner, &Use::default())?;
-        let request = Request::from_fields(fields, &self.run.policy.geography)?;
+        let request =
+            Request::from_fields(&self.with_zones_quoted(fields), &self.run.policy.geography)?;
         let released = &self.planner.released;
         let products = released.products_behind(&request);
         self.run.allow(&self.partner, &Use { products: &products, ..Use::default() })?;
@@ -29,6 +30,16 @@ impl QuerySession<'_> {
         let (readable, notices) =
             (released.readable(&products)?, released.notices_behind([request.measure]));
         Estimated::of(&Estimator::new(&readable)?, &request, notices)
+    }
+
+    /// A value that is the whole name of one of the reader's zones is no list, whatever commas it has.
+    fn with_zones_quoted(&self, fields: &[(String, String)]) -> Vec<(String, String)> {
+        let zones = self.context.lists.codes.list(Dimension::Zone).labels();
+        let quoted = |(name, value): &(String, String)| {
+            let is_name = value.contains(',') && name != "against" && zones.contains(value);
+            (name.clone(), if is_name { format!("\"{value}\"") } else { value.clone() })
+        };
+        fields.iter().map(quoted).collect()
     }
 
     /// Places as GeoJSON, for fields such as `kind=district` and `measure=visits`.

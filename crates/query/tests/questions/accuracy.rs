@@ -167,7 +167,8 @@ fn the_status_counts_questions_at_their_usual_price() {
     };
     assert_eq!(left(Operator::fresh()), (9, 62));
     for (people, expected) in [
-        (None, (18, 88)), (Some(30_000), (18, 88)),
+        (None, (18, 88)),
+        (Some(30_000), (18, 88)),
         (Some(500_000), (72, 175)),
         (Some(1_000_000), (288, 351)),
     ] {

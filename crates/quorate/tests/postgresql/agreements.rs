@@ -300,7 +300,14 @@ fn every_end_of_access_closes_the_mirror_and_held_cursors() {
         while cursor.fetches() {
             assert!(edited.elapsed() < Duration::from_mins(1), "{partner}");
         }
-        let left: String = mirrored(&town, partner).into_values().collect();
+        let is_list = |name: &str| {
+            [".dim_area", ".dim_site", ".places", ".outlines", ".sites", ".days"]
+                .iter()
+                .any(|list| name.ends_with(list))
+        };
+        let tables = mirrored(&town, partner).into_iter();
+        let left: String =
+            tables.filter(|(name, _)| !is_list(name)).map(|(_, rows)| rows).collect();
         assert_eq!(left.is_empty(), *partner != "fewer_months", "{partner}");
         assert!(!left.contains("2026-11") && !left.contains("baseline"), "{partner}");
     }

@@ -121,6 +121,6 @@ stop() {
     server=
 }
 
-psql() { PGPASSWORD=$(cat "$home/password-ada") command psql "$@" -Xc 'SELECT count(*) FROM released.presence'; }
+psql() { PGPASSWORD=$(cat "$home/password-ada") command psql "$@" -Xc 'SELECT count(*) FROM figures.places'; }
 
 curl() { command curl "$1" "$2:$(cat "$home/password-$2")" "${3/127.0.0.1:8080/$http}" "${@:4}" --fail-with-body --noproxy '*' -sS; }

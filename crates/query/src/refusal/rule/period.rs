@@ -26,7 +26,7 @@ pub fn several(first: Date, last: Date, held: &[Period]) -> Error {
     refuse(&RULE, format!("the days from {first} to {last} belong to several months, and people, medians and cohorts are of one"))
         .allowed(months(held))
         .remedy(format!(
-            "group by day or date_trunc('month', day), or ask about one month, e.g. day BETWEEN DATE '{}' AND DATE '{end}'",
+            "nobody can be followed from one month to the next: group by day or date_trunc('month', day), or ask about one month, e.g. day BETWEEN DATE '{}' AND DATE '{end}'",
             month.first_day()
         ))
 }
