@@ -48,4 +48,4 @@ pub use tables::{
 };
 pub use xlsx::xlsx;
 #[doc(hidden)]
-pub use xlsx::{Brand, BriefSheet, BriefWorkbook, branded_xlsx, logo_media_type};
+pub use xlsx::{Brand, BriefSheet, BriefWorkbook, branded_xlsx, chart_data_xlsx, logo_media_type};

@@ -6,6 +6,7 @@
 
 mod brand;
 mod brief;
+mod chart_data;
 mod front;
 mod sheet;
 mod text;
@@ -19,6 +20,7 @@ use crate::file::{File, Kind};
 use crate::tables::{Table, Tables};
 pub use brand::{Brand, logo_media_type};
 pub use brief::{BriefSheet, BriefWorkbook};
+pub use chart_data::chart_data_xlsx;
 use sheet::Place;
 pub(crate) use text::text;
 

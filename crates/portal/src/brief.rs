@@ -1,8 +1,10 @@
 //! A brief: a page that answers questions about a place, a website or flows.
 //!
 //! Each [`Panel`] is a [`View`] of the estimator: the explorer's own, or one of a page's presets. This file adds what all
-//! briefs have: each caveat once, the sources, and their files, at the page's address with `csv`, `workbook`, `slides` or `pdf`.
+//! briefs have: each caveat once, the sources, and their files, at the page's address with `csv`, `workbook`, `slides` or `pdf`;
+//! `annex` gives its method.
 
+mod annex;
 mod axis;
 mod coming;
 mod document;
@@ -31,9 +33,13 @@ pub use self::pivot::{DRAWN, Pivot};
 pub use self::shelf::{Anchor, Cut, Question, Shelf, Subject, origin};
 pub use self::view::{Entry, Line, View};
 use crate::page::{Answer, CSV, Page, Refusal, attachment};
+use crate::pages::resale::brand;
 use crate::pages::shown;
 use crate::source;
 use crate::visit::Visit;
+
+/// What a number takes while its page or file is written.
+const CELL_BYTES: usize = 8_000;
 
 /// What a page has to say.
 pub struct Brief {
@@ -54,6 +60,11 @@ pub fn wants_document(visit: &Visit) -> bool {
     ["workbook", "slides", "pdf"].iter().any(|name| !visit.field(name).is_empty())
 }
 
+/// Whether a request is for a file that has all numbers, and not only those that fit a page.
+pub fn wants_all_numbers(visit: &Visit) -> bool {
+    ["workbook", "csv"].iter().any(|name| !visit.field(name).is_empty())
+}
+
 /// The page that `make` describes, or the table of one of its panels.
 ///
 /// # Errors
@@ -65,11 +76,19 @@ pub async fn answer(
     let made = source::reading(visit, move |visit, source| {
         let shelf = Shelf::new(visit, source)?;
         let Some(brief) = make(&shelf)? else { return Ok(None) };
+        let cells: usize = brief.all().map(|panel| panel.rows.len() * panel.series.len()).sum();
+        visit.reserve_for_answer(cells * CELL_BYTES)?;
         if wants_document(visit) {
             return brief.document(&shelf).map(Some);
         }
+        if !visit.field("annex").is_empty() {
+            let mut page = brief.page(&shelf);
+            page.values["annex"] = annex::facts(&shelf, &brief.releases(source))?;
+            return Ok(Some(Made::Page(Page::new("annex.html", page.values))));
+        }
         if visit.field("csv").is_empty() {
             let mut page = brief.page(&shelf);
+            page.values["page"]["unprintable"] = json!(brief.unprintable(visit)?);
             page.values["has_workbook"] = true.into();
             return Ok(Some(Made::Page(page)));
         }
@@ -122,7 +141,8 @@ impl Brief {
         for release in releases.iter().filter(|_| source.is_recorded) {
             visit.portal.service.run().download_rows(&source.partner, &release.id)?;
         }
-        let page = self.page(shelf).values;
+        let mut page = self.page(shelf).values;
+        page["annex"] = annex::facts(shelf, &releases)?;
         let document = Document::of(visit, &page, &charts)?;
         let (ending, media_type, content) = if !visit.field("slides").is_empty() {
             ("pptx", slides::MEDIA_TYPE, slides::write(visit, &document)?)
@@ -139,6 +159,18 @@ impl Brief {
         let name = document
             .file_name(period.or(page["page"]["month"].as_str()).unwrap_or_default(), ending);
         Ok(Made::File { name, media_type, content })
+    }
+
+    /// A name on the page that its PDF could not print.
+    fn unprintable(&self, visit: &Visit) -> Result<Option<String>> {
+        let labels = self.all().flat_map(|panel| {
+            panel.series.iter().filter_map(|series| series.about.as_ref()).chain(&panel.rows)
+        });
+        let names =
+            labels.flat_map(Label::links).map(|label| label.name.as_ref().unwrap_or(&label.code));
+        let (brand, font) = (brand::of(visit), pdf::Font::new()?);
+        let mut names = brand.iter().map(|brand| &brand.name).chain(names);
+        Ok(names.find(|name| !font.prints(name)).cloned())
     }
 
     /// The territories whose figures it shows, each once.
@@ -181,6 +213,7 @@ impl Brief {
             "coming": releases.first().and_then(|release| Coming::of(shelf, &release.product)), "territories": self.territories(),
             "measures": self.all().map(|panel| panel.defined_by).filter(|name| !name.is_empty()).collect::<BTreeSet<_>>(),
             "is_authority": source.partner.authority.is_some(),
+            "shows_releases": visit.login.as_ref().is_some_and(|login| login.user.role != access::Role::Buyer),
             "csv": format!("{}{}csv=", visit.address, if visit.address.contains('?') { '&' } else { '?' }),
         });
         let (Self { template, figures, panels, .. }, mut values) = (self, self.values.clone());

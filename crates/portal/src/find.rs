@@ -43,7 +43,7 @@ pub fn places(shelf: &Shelf<'_>, zones: &[OwnZone], text: &str) -> Vec<(Dimensio
             !wanted.is_empty() && (plain(&it.name).contains(&wanted) || is_among_typed(it))
         })
         .collect();
-    zones.sort_by_key(|it| it.name.len());
+    zones.sort_by_key(|zone| (zone.name != text, words(&zone.name) != typed, zone.name.len()));
     let districts = districts(shelf, text).into_iter().map(|it| it.entry.code.as_str());
     let gazetteer = &shelf.visit.portal.gazetteer;
     let mut lads = gazetteer.authorities(text);

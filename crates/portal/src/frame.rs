@@ -86,6 +86,7 @@ fn frame(visit: &Visit, token: &str) -> Value {
             "resells": agreement.as_ref().is_some_and(Agreement::adds_clients),
             "client": agreement.as_ref().and_then(Agreement::client_title),
             "is_authority": agreement.as_ref().is_some_and(|it| it.authority),
+            "audits": may(Act::Questions) || may(Act::Approve),
             "approves": may(Act::Approve), "operates": may(Act::Health),
         })
     });

@@ -25,6 +25,7 @@ mod subjects;
 mod texts;
 mod time;
 mod twin;
+mod visible;
 mod visit;
 
 use std::path::{Path, PathBuf};

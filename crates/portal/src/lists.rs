@@ -1,6 +1,6 @@
 //! The lists and territories that a partner's users saved: one file for each partner, in the folder `saved-lists`.
 //!
-//! A list holds names alone. They are looked up with the reader's rights whenever it is used.
+//! A list holds kinds and codes alone. They are looked up with the reader's rights whenever it is used.
 
 use std::path::PathBuf;
 use std::{fs, io};
@@ -9,6 +9,7 @@ use error::{Code, Error, Result, io_error};
 use serde::{Deserialize, Serialize};
 use vault::instance::write_new;
 
+use crate::visible::visible;
 use crate::visit::Visit;
 
 const FOLDER: &str = "saved-lists";
@@ -16,7 +17,7 @@ const FOLDER: &str = "saved-lists";
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct SavedList {
     pub name: String,
-    /// Codes or names, as the explorer takes them.
+    /// References such as `zone:Mall`; a list of an earlier version has typed texts.
     pub members: Vec<String>,
     /// Whether its members are added up.
     pub is_territory: bool,
@@ -36,10 +37,15 @@ fn folder_of(visit: &Visit) -> PathBuf {
 impl SavedList {
     pub fn all(visit: &Visit) -> Result<Vec<Self>> {
         let path = file_of(visit);
-        match fs::read(&path).and_then(|bytes| Ok(serde_json::from_slice(&bytes)?)) {
-            Err(cause) if cause.kind() == io::ErrorKind::NotFound => Ok(Vec::new()),
-            read => read.map_err(|cause| io_error("read", &path, &cause)),
+        let mut lists: Vec<Self> =
+            match fs::read(&path).and_then(|bytes| Ok(serde_json::from_slice(&bytes)?)) {
+                Err(cause) if cause.kind() == io::ErrorKind::NotFound => Vec::new(),
+                read => read.map_err(|cause| io_error("read", &path, &cause))?,
+            };
+        for list in &mut lists {
+            list.name = visible(&list.name);
         }
+        Ok(lists)
     }
 
     /// Replaces all lists of a partner, whole or not at all.

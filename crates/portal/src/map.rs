@@ -3,6 +3,7 @@
 //! A larger place is drawn as the districts that lie mostly in it.
 
 pub mod base;
+pub mod drawing;
 pub mod size;
 
 use std::collections::BTreeSet;
@@ -30,7 +31,7 @@ const STEPS: f64 = 10_000.0;
 type Range = (f64, Option<f64>);
 
 /// The numbers of a map.
-#[derive(Default, Serialize)]
+#[derive(Debug, Default, Serialize)]
 pub struct Map {
     level: &'static str,
     /// Code, number and range of each place.
@@ -47,6 +48,9 @@ pub struct Map {
     link: Option<String>,
     pub lines: Vec<Line>,
     zones: Vec<Value>,
+    /// The outlines of those zones, for a drawing.
+    #[serde(skip)]
+    zone_rings: Vec<Ring>,
     /// The districts of each pool among the cells, by its name.
     pools: PoolMembers,
     /// The outline that a reader drew.
@@ -56,7 +60,7 @@ pub struct Map {
 }
 
 /// A flow.
-#[derive(Serialize)]
+#[derive(Debug, Serialize)]
 pub struct Line {
     pub codes: [String; 2],
     pub ends: (Point, Point),
@@ -107,10 +111,9 @@ impl Map {
 
     /// Adds a zone as the ground of its sectors.
     pub fn add_zone(&mut self, gazetteer: &Gazetteer, zone: &OwnZone, link: Option<&str>) {
-        let rings: Vec<String> = reference::ground_of(&gazetteer.geography, zone.members())
-            .iter()
-            .map(|it| steps(it))
-            .collect();
+        let ground = reference::ground_of(&gazetteer.geography, zone.members());
+        let rings: Vec<String> = ground.iter().map(|ring| steps(ring)).collect();
+        self.zone_rings.extend(ground);
         self.zones.push(json!({ "name": zone.name, "link": link, "rings": rings }));
     }
 

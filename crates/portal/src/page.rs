@@ -15,6 +15,8 @@ use serde_json::{Value, json};
 use server::Refused;
 use server::http::Problem;
 
+use crate::visible::is_invisible;
+
 /// Pages use this server's own files and nothing else: no inline script or style, no other host, no frame.
 const POLICY: &str = "default-src 'none'; style-src 'self'; script-src 'self'; img-src 'self'; connect-src 'self'; \
      form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
@@ -127,8 +129,15 @@ pub fn attachment(name: &str, kind: &'static str, content: impl Into<Body>) -> R
 
 /// Marks a response as a file to save.
 pub fn saved(name: &str, mut response: Response) -> Response {
-    let name = name.replace(|it: char| !it.is_ascii_alphanumeric() && !"._-".contains(it), "_");
-    if let Ok(value) = HeaderValue::try_from(format!("attachment; filename=\"{name}\"")) {
+    let is_plain = |letter: char| letter.is_ascii_alphanumeric() || "._-".contains(letter);
+    let mut header = format!("attachment; filename=\"{}\"", name.replace(|it| !is_plain(it), "_"));
+    // Browsers prefer the name in any script (RFC 6266).
+    if !name.is_ascii() {
+        let name = name.replace(|it: char| it.is_ascii() && !is_plain(it) || is_invisible(it), "_");
+        header.push_str("; filename*=UTF-8''");
+        header.extend(form_urlencoded::byte_serialize(name.as_bytes()));
+    }
+    if let Ok(value) = HeaderValue::try_from(header) {
         response.headers_mut().insert(header::CONTENT_DISPOSITION, value);
     }
     response

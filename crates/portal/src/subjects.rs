@@ -2,15 +2,18 @@
 //!
 //! `LU1 + LU2; Dunstable` are two subjects. The first is a territory, whose figures are added up.
 
+mod reference;
+
 use std::collections::BTreeSet;
 
+use ::reference::{Level, OwnZone, Site};
 use error::Result;
 use publication::dimension::Dimension;
-use reference::{Level, OwnZone};
 
+pub use self::reference::Kind;
 use crate::brief::{Anchor, Label, Shelf, Subject};
 use crate::find::{self, is_agreed};
-use crate::gazetteer::plain;
+use crate::gazetteer::{plain, words};
 use crate::lists::SavedList;
 
 /// The most subjects of a view or a list.
@@ -29,6 +32,8 @@ pub struct Named {
     pub subjects: Vec<Subject>,
     /// Its parts that name nothing which the reader may see.
     pub unknown: Vec<String>,
+    /// The texts that were given for a period, and are none.
+    pub wrong_periods: Vec<String>,
     /// Whether it has more than [`SUBJECTS_MAX`] parts, so that none was looked up.
     pub is_too_long: bool,
 }
@@ -61,7 +66,7 @@ impl<'shelf, 'page> Names<'shelf, 'page> {
             for part in parts.into_iter().filter(|part| !part.is_empty()) {
                 match self.list(part) {
                     Some(list) if list.is_territory => {
-                        named.add(part, self.territory(Some(&list.name), &list.members));
+                        named.add(part, self.saved_territory(list));
                     }
                     Some(list) => {
                         list.members.iter().for_each(|member| named.add(member, self.one(member)));
@@ -80,7 +85,48 @@ impl<'shelf, 'page> Names<'shelf, 'page> {
         self.lists.iter().find(|list| list.is_called(name))
     }
 
+    fn saved_territory(&self, list: &SavedList) -> Option<Subject> {
+        self.territory(Some((Kind::List, &list.name)), &list.members)
+    }
+
+    /// The shortest text that names a subject today, for a form: its code, its name, or else its reference.
+    pub fn text_for(&self, reference: &str) -> String {
+        let codes = reference.split('+').map(|part| reference::parse(part).map(|(_, code)| code));
+        let plain = codes.collect::<Option<Vec<_>>>().map(|codes| codes.join(" + "));
+        let is_same = |text: &String| matches!(&self.read(text).subjects[..], [only] if only.label.token() == reference);
+        plain.filter(is_same).unwrap_or_else(|| reference.to_owned())
+    }
+
+    /// What a reference names, if the reader may see it.
+    pub fn referenced(&self, text: &str) -> Option<Subject> {
+        let (kind, code) = reference::parse(text)?;
+        let (gazetteer, partner) = (&self.shelf.visit.portal.gazetteer, &self.shelf.source.partner);
+        let agreed = |key| is_agreed(partner, key, &code).then(|| self.place(key, &code));
+        match kind {
+            Kind::District => gazetteer
+                .district(&code)
+                .filter(|it| it.is_covered)
+                .and_then(|_| agreed(Dimension::PresentIn)),
+            Kind::Authority => gazetteer
+                .geography
+                .position(Level::Lad, &code)
+                .and_then(|_| agreed(Dimension::PresentLad)),
+            Kind::Zone => self
+                .zones
+                .iter()
+                .any(|zone| zone.name == code)
+                .then(|| self.place(Dimension::Zone, &code)),
+            Kind::Town => self.town(&code),
+            Kind::Site => self.site(self.sites().find(|site| site.domain == code)?),
+            Kind::Category => self.category(&code),
+            Kind::List => self.saved_territory(self.list(&code).filter(|list| list.is_territory)?),
+        }
+    }
+
     fn one(&self, text: &str) -> Option<Subject> {
+        if reference::parse(text).is_some() {
+            return self.referenced(text);
+        }
         if let Some(subject) = self.exactly(text) {
             return Some(subject);
         }
@@ -125,10 +171,8 @@ impl<'shelf, 'page> Names<'shelf, 'page> {
             seen(Dimension::PresentIn, &entry.code)
         };
         let zone = || {
-            self.zones
-                .iter()
-                .find(|zone| plain(&zone.name) == wanted)
-                .map(|zone| self.place(Dimension::Zone, &zone.name))
+            let name = closest(text, self.zones.iter().map(|zone| zone.name.as_str()))?;
+            Some(self.place(Dimension::Zone, name))
         };
         let authority = || {
             let is_meant = |code: &&str| {
@@ -139,48 +183,46 @@ impl<'shelf, 'page> Names<'shelf, 'page> {
             };
             seen(Dimension::PresentLad, gazetteer.authorities(text).into_iter().find(is_meant)?)
         };
-        let town = || {
-            let (name, mut districts) = gazetteer.town(text)?;
-            districts.retain(|code| is_agreed(partner, Dimension::PresentIn, code));
-            self.territory(Some(name), &districts)
-        };
-        let sites = || {
-            self.shelf
-                .visit
-                .portal
-                .service
-                .run()
-                .policy
-                .sites
-                .sites
-                .iter()
-                .filter(|site| !site.sensitive)
-        };
         let site = || {
-            let by_domain = sites().find(|site| site.domain.eq_ignore_ascii_case(text));
+            let by_domain = self.sites().find(|site| site.domain.eq_ignore_ascii_case(text));
             self.site(by_domain.or_else(|| {
                 find::sites(self.shelf, text).into_iter().find(|site| plain(&site.label) == wanted)
             })?)
         };
-        let category = || {
-            let category = &sites().find(|site| plain(&site.category) == wanted)?.category;
-            let whole = Anchor::new(self.shelf, Dimension::Category, category);
-            let codes = sites()
-                .filter(|site| site.category == *category)
-                .map(|site| site.domain.clone())
-                .collect();
-            Some(Subject {
-                label: whole.label.clone(),
-                anchors: vec![whole.clone(), Anchor { key: Dimension::Site, codes, ..whole }],
-            })
-        };
-        district().or_else(zone).or_else(authority).or_else(town).or_else(site).or_else(category)
+        let category =
+            || self.category(closest(text, self.sites().map(|site| site.category.as_str()))?);
+        let place = district().or_else(zone).or_else(authority).or_else(|| self.town(text));
+        place.or_else(site).or_else(category)
+    }
+
+    fn town(&self, text: &str) -> Option<Subject> {
+        let (name, mut districts) = self.shelf.visit.portal.gazetteer.town(text)?;
+        districts.retain(|code| is_agreed(&self.shelf.source.partner, Dimension::PresentIn, code));
+        let members: Vec<String> =
+            districts.iter().map(|code| Kind::District.reference(code)).collect();
+        self.territory(Some((Kind::Town, name)), &members)
+    }
+
+    fn sites(&self) -> impl Iterator<Item = &'page Site> + use<'page> {
+        let listed = &self.shelf.visit.portal.service.run().policy.sites.sites;
+        listed.iter().filter(|site| !site.sensitive)
+    }
+
+    fn category(&self, category: &str) -> Option<Subject> {
+        let members = self.sites().filter(|site| site.category == category);
+        let codes: Vec<String> = members.map(|site| site.domain.clone()).collect();
+        let whole = Anchor::new(self.shelf, Dimension::Category, category);
+        (!codes.is_empty()).then(|| Subject {
+            label: whole.label.clone(),
+            anchors: vec![whole.clone(), Anchor { key: Dimension::Site, codes, ..whole }],
+        })
     }
 
     /// A district, a local authority or an own zone, by the key of its people.
     pub fn place(&self, key: Dimension, code: &str) -> Subject {
         let (shelf, gazetteer) = (self.shelf, &self.shelf.visit.portal.gazetteer);
-        let (label, mut anchors) = (shelf.label(key, code), vec![Anchor::new(shelf, key, code)]);
+        let mut anchors = vec![Anchor::new(shelf, key, code)];
+        let label = anchors[0].label.clone();
         if key == Dimension::PresentIn {
             let authority = gazetteer.district(code).and_then(|entry| entry.within(Level::Lad));
             anchors.push(Anchor::new(shelf, Dimension::District, code));
@@ -211,12 +253,7 @@ impl<'shelf, 'page> Names<'shelf, 'page> {
                     && is_agreed(&shelf.source.partner, Dimension::PresentIn, &entry.code)
             });
             let codes: Vec<String> = inside.map(|entry| entry.code.clone()).collect();
-            let label = Label {
-                key: Label::TERRITORY,
-                code: codes.join("+"),
-                typed: Some(code.to_owned()),
-                ..label.clone()
-            };
+            let label = Label { key: Label::TERRITORY, code: codes.join("+"), ..label.clone() };
             anchors.extend((!codes.is_empty()).then_some(Anchor {
                 key: Dimension::PresentIn,
                 codes,
@@ -228,7 +265,7 @@ impl<'shelf, 'page> Names<'shelf, 'page> {
     }
 
     /// None for a public authority, which sees no single site.
-    pub fn site(&self, site: &reference::Site) -> Option<Subject> {
+    pub fn site(&self, site: &Site) -> Option<Subject> {
         let anchor = Anchor::new(self.shelf, Dimension::Site, &site.domain);
         let category = Anchor {
             is_wider: true,
@@ -239,7 +276,7 @@ impl<'shelf, 'page> Names<'shelf, 'page> {
     }
 
     /// Several subjects as one, by each key that names them all. None if one is unknown, since the sum would lack it.
-    pub fn territory(&self, name: Option<&str>, members: &[String]) -> Option<Subject> {
+    pub fn territory(&self, name: Option<(Kind, &str)>, members: &[String]) -> Option<Subject> {
         let members: Vec<Subject> =
             members.iter().map(|member| self.one(member)).collect::<Option<_>>()?;
         let joined = |first: &Anchor| {
@@ -255,10 +292,14 @@ impl<'shelf, 'page> Names<'shelf, 'page> {
                 );
             }
             let codes: Vec<String> = codes.into_iter().collect();
-            let name = name.map(str::to_owned);
+            let of_members = || {
+                let references: BTreeSet<&str> =
+                    members.iter().flat_map(|member| member.label.token().split('+')).collect();
+                Vec::from_iter(references).join("+")
+            };
             let mut label = Label {
-                name: name.clone(),
-                typed: name,
+                name: name.map(|(_, name)| name.to_owned()),
+                typed: Some(name.map_or_else(of_members, |(kind, name)| kind.reference(name))),
                 ..Label::plain(Label::TERRITORY, &codes.join("+"))
             };
             label.link =
@@ -278,11 +319,21 @@ impl<'shelf, 'page> Names<'shelf, 'page> {
     }
 }
 
+/// Of the names with the letters and digits of a text, the one that is written most like it: `Unit 12` is not `Unit 1-2`.
+fn closest<'name>(text: &str, names: impl Iterator<Item = &'name str>) -> Option<&'name str> {
+    let (letters, typed_words) = (plain(text), words(text));
+    let alike = names.filter(|name| plain(name) == letters);
+    alike.min_by_key(|name| (*name != text, words(name) != typed_words))
+}
+
 impl Named {
     fn add(&mut self, text: &str, subject: Option<Subject>) {
         match subject {
             Some(subject)
-                if self.subjects.iter().any(|known| known.label.code == subject.label.code) => {}
+                if self
+                    .subjects
+                    .iter()
+                    .any(|known| known.label.token() == subject.label.token()) => {}
             Some(subject) => self.subjects.push(subject),
             None => self.unknown.push(text.to_owned()),
         }

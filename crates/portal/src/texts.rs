@@ -125,6 +125,11 @@ impl Language {
         self.texts.word(section, code)
     }
 
+    /// A number with so many decimals, for files.
+    pub fn number(&self, value: f64, decimals: usize) -> String {
+        self.texts.number(value, decimals)
+    }
+
     /// A page with the values of its frame and its own.
     ///
     /// # Errors

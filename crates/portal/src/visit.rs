@@ -7,7 +7,7 @@
 mod multipart;
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
+use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 use access::Act;
@@ -19,7 +19,7 @@ use axum::response::Response;
 use engine::run::{Partner, Party, Run};
 use jiff::Timestamp;
 use query::Database;
-use server::{Asker, Login, Refused, Visitor};
+use server::{Asker, Held, Login, Refused, Visitor};
 
 use crate::page::Refusal;
 use crate::texts::Language;
@@ -57,6 +57,8 @@ pub struct Visit {
     fields: BTreeMap<String, String>,
     /// The file that came with its form; empty if there is none.
     pub upload: Vec<u8>,
+    /// What its answer takes until it is written.
+    memory: Mutex<Vec<Held>>,
 }
 
 impl Visit {
@@ -72,6 +74,7 @@ impl Visit {
             browser,
             login: None,
             upload: Vec::new(),
+            memory: Mutex::default(),
             fields: fields(parts.uri.query().unwrap_or_default().as_bytes()),
         };
         let accepted = visit.header(header::ACCEPT_LANGUAGE.as_str()).split(',');
@@ -119,6 +122,24 @@ impl Visit {
         };
         let (salt, code) = self.field("token").split_once('.').ok_or_else(forged)?;
         if key.verify(&["form", &self.browser, salt], code) { Ok(()) } else { Err(forged()) }
+    }
+
+    /// Some of the user's memory, until the result is dropped.
+    ///
+    /// # Errors
+    /// `F15` if it is more than the user has left.
+    pub fn reserve(&self, bytes: usize) -> error::Result<Option<Held>> {
+        self.login.as_ref().map(|login| self.portal.service.reserve(login, bytes)).transpose()
+    }
+
+    /// The same until the request is answered.
+    ///
+    /// # Errors
+    /// As [`Self::reserve`].
+    pub fn reserve_for_answer(&self, bytes: usize) -> error::Result<()> {
+        let held = self.reserve(bytes)?;
+        self.memory.lock().unwrap_or_else(PoisonError::into_inner).extend(held);
+        Ok(())
     }
 
     /// A new token for the forms of a page.

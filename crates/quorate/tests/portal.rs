@@ -183,6 +183,18 @@ fn each_role_reaches_its_own_pages(served: &Served) {
                 );
             }
         }
+        if !name.is_empty() {
+            let page = browser.get("/docs").body.replace("&#x2f;", "/");
+            let menu =
+                page.split("<nav class=\"menu\"").nth(1).unwrap().split("</nav>").next().unwrap();
+            let entries: Vec<&str> =
+                menu.split("href=\"").skip(1).map(|link| link.split('"').next().unwrap()).collect();
+            assert!(
+                entries.iter().all(|path| browser.get(path).status == 200),
+                "{name}: {entries:?}"
+            );
+            assert_eq!(entries.contains(&"/products"), ["ada", "olu"].contains(&name), "{name}");
+        }
         if name != "olu" {
             let frozen = browser.submit("/decide", &[("step", "freeze"), ("reason", "none")]);
             assert_eq!(frozen.status, statuses[2], "{name}");
@@ -214,7 +226,7 @@ fn a_page_shows_the_numbers_of_the_release_file(served: &Served) {
     let mut tom = served.signed_in("tom");
     for (month, source) in [("2026-10", "Present population"), ("2026-11", "Active phones")] {
         let page = tom.get(&format!("/place?code=HS1&month={month}")).body;
-        assert!(page.contains(&format!(">{source} (")), "{month}");
+        assert!(page.contains(&format!(" {source} (")), "{month}");
     }
     for (query, said) in [
         ("hour=3", "Not published"),

@@ -30,6 +30,8 @@ mod web;
 pub mod worker;
 mod workers;
 
+#[doc(hidden)]
+pub use limits::Held;
 pub use limits::places::Visitor;
 pub use listen::{Port, Tls};
 pub use open_files::allow as allow_files;

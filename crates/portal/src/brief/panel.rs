@@ -1,6 +1,7 @@
 //! One answer on a page: rows, and for each subject a series of numbers. Templates draw it, and it is saved as CSV.
 
 use std::cmp::Ordering;
+use std::sync::Arc;
 
 use error::{Code, Error, Result};
 use estimator::{Estimate, far_end_of};
@@ -10,6 +11,8 @@ use serde::Serialize;
 use serde_json::Value;
 
 use crate::cells::Cell;
+use crate::gazetteer::Gazetteer;
+use crate::map::Map;
 
 /// How a panel is drawn.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
@@ -39,7 +42,7 @@ pub struct Label {
     pub link: Option<String>,
     /// The next label of its row, such as the other end of a flow.
     pub to: Option<Box<Self>>,
-    /// What the explorer takes for it, where that is not its code.
+    /// Its kind and code, for links and lists, if it is a subject.
     pub typed: Option<String>,
 }
 
@@ -126,6 +129,11 @@ pub struct Panel {
     pub against: Option<Label>,
     /// The releases of its divisors and comparisons.
     pub also_from: Vec<Origin>,
+    /// Whether further rows exist, which its files then say.
+    pub is_shortened: bool,
+    /// Its map, for files.
+    #[serde(skip)]
+    pub shown_map: Option<Arc<Map>>,
     /// What its form needs besides.
     pub more: Value,
 }
@@ -147,8 +155,14 @@ impl Panel {
         self.arrange(&order);
     }
 
+    pub fn show_map(&mut self, map: Map, gazetteer: &Gazetteer) {
+        self.more = map.shown(gazetteer);
+        self.shown_map = Some(Arc::new(map));
+    }
+
     /// Keeps the first rows.
     pub fn truncate(&mut self, rows: usize) {
+        self.is_shortened |= rows < self.rows.len();
         self.arrange(&(0..rows.min(self.rows.len())).collect::<Vec<_>>());
     }
 
@@ -313,6 +327,7 @@ impl Panel {
                 verdict.or(cell.comparison["why"].as_str()).unwrap_or_default().to_owned(),
             ));
         }
+        line.extend(self.is_shortened.then(|| ("rows".to_owned(), "shortened".to_owned())));
         line
     }
 }
@@ -355,11 +370,11 @@ mod tests {
         panel.truncate(2);
         assert_eq!(
             String::from_utf8(panel.csv().unwrap()).unwrap(),
-            "month,zone,site,people,range_low,range_high,interval_low,interval_high,status,counts,release\n\
-             2026-10,'=1+1,c,,,,,,[c],population,r1\n\
-             2026-10,'=1+1,a,60,55,65,55,65,A,population,r1\n\
-             2026-10,mall,c,90,85,95,85,95,A,population,r1\n\
-             2026-10,mall,a,80,75,85,75,85,A,population,r1\n"
+            "month,zone,site,people,range_low,range_high,interval_low,interval_high,status,counts,release,rows\n\
+             2026-10,'=1+1,c,,,,,,[c],population,r1,shortened\n\
+             2026-10,'=1+1,a,60,55,65,55,65,A,population,r1,shortened\n\
+             2026-10,mall,c,90,85,95,85,95,A,population,r1,shortened\n\
+             2026-10,mall,a,80,75,85,75,85,A,population,r1,shortened\n"
         );
     }
 }

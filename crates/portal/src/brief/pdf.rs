@@ -1,13 +1,16 @@
-//! A page as a PDF on A4: its findings, a chart and a table for each panel, and its notes.
+//! A page as a PDF on A4: its findings, a chart or a map and a table for each panel, and its method.
 
 mod file;
 mod logo;
 
 use error::Result;
 
-use self::file::{Colour, HEIGHT, Paper, Style, WIDTH};
+pub use self::file::Font;
+use self::file::{Colour, HEIGHT, Paper, Style, WIDTH, colour};
 use super::document::{Document, Row, Section};
+use crate::map::drawing::{Drawing, FRAME};
 use crate::pages::resale::brand;
+use crate::texts::Language;
 use crate::visit::Visit;
 
 pub const MEDIA_TYPE: &str = "application/pdf";
@@ -16,6 +19,8 @@ pub const MEDIA_TYPE: &str = "application/pdf";
 const MARGIN: f64 = 46.0;
 const COLUMN: f64 = WIDTH - 2.0 * MARGIN;
 const CHART_HEIGHT: f64 = 130.0;
+/// The room for the numbers of an axis.
+const AXIS_WIDTH: f64 = 44.0;
 /// A table with more series is continued below itself.
 const SERIES_MAX: usize = 5;
 
@@ -55,21 +60,34 @@ pub fn write(visit: &Visit, document: &Document) -> Result<Vec<u8>> {
         report.top += height + 12.0;
     }
     report.paragraph(&document.title, TITLE);
+    if !Font::new()?.prints(&serde_json::json!(document).to_string()) {
+        report.paragraph(&word("annex", "unprintable"), Style { is_bold: true, ..BODY });
+    }
     document.basis.iter().for_each(|line| report.paragraph(line, NOTE));
     if !document.findings.is_empty() {
         report.heading(&word("visitors", "findings"), 30.0);
         document.findings.iter().for_each(|finding| report.paragraph(finding, BODY));
     }
-    for section in document.sections.iter().filter(|section| !section.rows.is_empty()) {
+    for section in document.sections.iter().filter(|section| section.has_content()) {
         let chart = if section.is_of_time { CHART_HEIGHT + 40.0 } else { 0.0 };
+        let chart = section.map.as_ref().map_or(chart, |_| FRAME[1]);
         report.heading(&section.title, 60.0 + chart + 16.0 * float(section.rows.len().clamp(6, 8)));
         report.paragraph(&section.finding, BODY);
         report.paragraph(&section.scope, NOTE);
         if section.is_of_time {
-            report.chart(section);
+            report.chart(section, visit.language);
+        }
+        if let Some(map) = &section.map {
+            report.map(section, map);
         }
         let series: Vec<usize> = (0..section.heads.len().saturating_sub(1)).collect();
         series.chunks(SERIES_MAX).for_each(|series| report.table(section, series));
+    }
+    report.make_room(HEIGHT);
+    report.paragraph(&word("annex", "title"), TITLE);
+    for [heading, text] in &document.annex {
+        report.heading(heading, 50.0);
+        report.paragraph(text, BODY);
     }
     report.heading(&word("brief", "about"), 120.0);
     document.notes.iter().chain(&document.citations).for_each(|note| report.paragraph(note, NOTE));
@@ -111,13 +129,21 @@ impl Report {
     }
 
     /// Columns with their ranges. The table below has their numbers, under heads in the same colours.
-    fn chart(&mut self, section: &Section) {
-        self.make_room(CHART_HEIGHT + 26.0);
-        let (bottom, slot) = (self.top + CHART_HEIGHT, COLUMN / float(section.rows.len()));
-        let (scale, mut free_from) = (CHART_HEIGHT / section.axis_end(), 0.0);
+    fn chart(&mut self, section: &Section, language: &Language) {
+        self.make_room(CHART_HEIGHT + 32.0);
+        let (start, length, axis) = (MARGIN + AXIS_WIDTH, COLUMN - AXIS_WIDTH, section.scale());
+        let (bottom, slot) = (self.top + 6.0 + CHART_HEIGHT, length / float(section.rows.len()));
+        let (scale, mut free_from) = (CHART_HEIGHT / axis.end, 0.0);
+        let is_percent = section.rows.iter().flat_map(|row| &row.cells).any(|cell| cell.is_percent);
+        for tick in axis.ticks() {
+            let text = language.number(tick, axis.decimals()) + if is_percent { " %" } else { "" };
+            let (left, top) = (start - 4.0 - self.paper.width(&text, NOTE), bottom - tick * scale);
+            self.paper.fill([start, top, length, 0.4], RULE);
+            self.paper.text(&text, [left, top - 5.0], NOTE);
+        }
         for (position, row) in section.rows.iter().enumerate() {
             let (middle, width) = (
-                MARGIN + slot * (float(position) + 0.5),
+                start + slot * (float(position) + 0.5),
                 (0.8 * slot / float(row.cells.len())).min(40.0),
             );
             for (series, cell) in row.cells.iter().enumerate() {
@@ -141,8 +167,30 @@ impl Report {
                 free_from = middle + half + 8.0;
             }
         }
-        self.paper.fill([MARGIN, bottom, COLUMN, 0.6], SOFT);
+        self.paper.fill([start, bottom, length, 0.6], SOFT);
         self.top = bottom + 22.0;
+    }
+
+    fn map(&mut self, section: &Section, map: &Drawing) {
+        self.make_room(FRAME[1] + 50.0);
+        let origin = [MARGIN, self.top];
+        map.shapes.iter().for_each(|shape| self.paper.shape(shape, origin));
+        for town in &map.towns {
+            let width = self.paper.width(town.name, CELL);
+            let (left, top) =
+                (MARGIN + town.position[0] - width / 2.0, self.top + town.position[1] - 5.0);
+            self.paper.fill([left - 1.5, top, width + 3.0, 10.5], [1.0; 3]);
+            self.paper.text(town.name, [left, top], CELL);
+        }
+        self.top += FRAME[1] + 6.0;
+        let mut left = MARGIN;
+        for (fill, text) in section.coloured_legend() {
+            self.paper.fill([left, self.top + 1.0, 12.0, 8.0], colour(fill));
+            self.paper.text(text, [left + 15.0, self.top], CELL);
+            left += 25.0 + self.paper.width(text, CELL);
+        }
+        self.top += 14.0;
+        self.paragraph(&section.credit, NOTE);
     }
 
     /// Some series of a section. One or two get a bar in each row, unless a chart has shown them.
@@ -165,7 +213,7 @@ impl Report {
             .chain(series.iter().map(|series| series + 1))
             .map(|head| &section.heads[head])
             .collect();
-        let scale = (bars - 10.0) / section.axis_end();
+        let scale = (bars - 10.0) / section.scale().end;
         for (position, Row { name: label, texts, cells, .. }) in section.rows.iter().enumerate() {
             if self.make_room(if position == 0 { 80.0 } else { 48.0 }) || position == 0 {
                 self.row(&heads, &columns, Style { is_bold: true, ..CELL });

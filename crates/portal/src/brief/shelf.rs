@@ -20,6 +20,7 @@ use reference::Level;
 use super::panel::{Form, Label, Origin, Panel};
 use crate::pages::shown;
 use crate::source::Source;
+use crate::subjects::Kind;
 use crate::time::Time;
 use crate::visit::{Visit, address};
 
@@ -85,7 +86,9 @@ pub struct Anchor {
 
 impl Anchor {
     pub fn new(shelf: &Shelf<'_>, key: Dimension, code: &str) -> Self {
-        Self { key, codes: vec![code.to_owned()], label: shelf.label(key, code), is_wider: false }
+        let typed = Kind::of(key).map(|kind| kind.reference(code));
+        let label = Label { typed, ..shelf.label(key, code) };
+        Self { key, codes: vec![code.to_owned()], label, is_wider: false }
     }
 
     /// Its one value; none for a territory of several.

@@ -2,6 +2,7 @@
 //! theirs from what is published. Both are estimated here, and laid out by `pivot`.
 
 use std::collections::HashMap;
+use std::sync::Arc;
 
 use error::Result;
 use estimator::{Break, Comparison, Estimate, Form, Request, When};
@@ -11,6 +12,9 @@ use publication::dimension::Dimension;
 use super::axis::Axis;
 use super::panel::{Label, Series};
 use super::shelf::{Cut, Shelf};
+
+/// What an entry takes, with the cell and the row that a panel makes of it.
+const ENTRY_BYTES: usize = 2_000;
 
 /// What a view asks about one subject.
 #[derive(Clone)]
@@ -53,6 +57,8 @@ pub struct View<'page> {
     pub against: Option<String>,
     /// The months that a trend leaves out, since they were measured differently.
     pub unlike_months: Vec<String>,
+    /// The part of its user's memory that it takes.
+    pub memory: Vec<Arc<server::Held>>,
 }
 
 impl Line {
@@ -147,6 +153,8 @@ impl<'page> View<'page> {
         }
         let Some(request) = line.broken_down(request) else { return Ok(()) };
         let Some(answer) = shelf.estimator.estimate(&request)? else { return Ok(()) };
+        self.memory
+            .extend(shelf.visit.reserve(answer.estimates.len() * ENTRY_BYTES)?.map(Arc::new));
         let of_indexes = Some(request.clone().in_form(Form::Index))
             .filter(|indexes| line.has_indexes && indexes.check().is_ok());
         let indexes =

@@ -32,6 +32,7 @@ pub fn write(visit: &Visit, document: &Document, charts: &[&Panel]) -> Result<Ve
         book.cover.extend(texts.iter().map(|text| (word(heading), text.clone())));
     }
     book.cover.push((word("note"), word("columns")));
+    book.cover.extend(document.annex.iter().map(|[heading, text]| (heading.clone(), text.clone())));
     for (chart, section) in
         charts.iter().zip(&document.sections).filter(|(chart, _)| !chart.rows.is_empty())
     {

@@ -32,7 +32,7 @@ use super::audience::question::{Outcome, Statement};
 use crate::brief::{self, Brief, Form, Panel, Shelf};
 use crate::page::{Answer, Page};
 use crate::source;
-use crate::subjects::Names;
+use crate::subjects::{Names, SUBJECTS_MAX};
 use crate::visit::{Visit, Visiting, address};
 
 /// The names of the coarser views beside an answer.
@@ -155,10 +155,15 @@ fn draft(shelf: &Shelf<'_>) -> Result<Draft> {
             wish.when = fitted.wish.when.clone();
         }
     }
-    let typed: Value = ["of", "period", "against", "rival", "direction", "order", "show"]
+    let mut typed: Value = ["period", "against", "rival", "direction", "order", "show"]
         .map(|name| (name, visit.field(name)))
         .into_iter()
         .collect();
+    // A link names its subjects by kind and code, and the form shows them as a reader would type them.
+    let parts = visit.field("of").split(';').map(str::trim);
+    let texts: Vec<String> = parts.take(SUBJECTS_MAX).map(|part| names.text_for(part)).collect();
+    typed["of"] =
+        if found.is_too_long { visit.field("of").into() } else { texts.join("; ").into() };
     let saved = names.lists.iter().map(|list| &list.name);
     let values = json!({
         "choices": offers::form(&tables, &wish, fitted.as_ref(), may_ask)?, "typed": typed,
@@ -166,7 +171,7 @@ fn draft(shelf: &Shelf<'_>) -> Result<Draft> {
         "subjects": wish.subjects.iter().map(|subject| &subject.label).collect::<Vec<_>>(),
         "list": names.lists.iter().find(|list| !list.is_territory && list.is_called(visit.field("of").trim())).map(|list| &list.name),
         "is_of_all": wish.subjects.is_empty() && wish.axes == [EACH_PLACE],
-        "unknown": found.unknown, "is_too_long": found.is_too_long,
+        "unknown": found.unknown, "wrong_periods": found.wrong_periods, "is_too_long": found.is_too_long,
         "suggested": saved.chain(names.zones.iter().map(|zone| &zone.name)).take(200).collect::<Vec<_>>(),
     });
     let mut brief =

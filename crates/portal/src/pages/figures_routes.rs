@@ -18,6 +18,8 @@ pub const TEMPLATES: &[(&str, &str)] = templates![
     "explore",
     "lists",
     "definitions",
+    "annex",
+    "annex_parts",
     "document",
     "slides",
     "slide_parts",

@@ -250,7 +250,7 @@ impl Offer<'_> {
         // A pool lies around one place, and is larger than its pairs: it is shown with that place, and is never the largest flow.
         let between = touching()
             .filter(|flow| flow.start() != flow.end() && (focus.is_some() || !is_pool(flow.end())));
-        let drawn: Vec<&Entry<'_>> = between.take(DRAWN).collect();
+        let drawn: Vec<&Entry<'_>> = between.clone().take(DRAWN).collect();
         let largest = drawn.iter().copied().find(|flow| !is_pool(flow.end()));
         // A two-way pair prints one figure in both directions, which is no finding about the way back.
         let is_two_way = shelf
@@ -296,7 +296,8 @@ impl Offer<'_> {
             "/flows",
             kept.into_iter().chain([("kind", self.ends.0.name()), ("place", "")]),
         );
-        mapped.more = map.leading_to(Some(link)).shown(&shelf.visit.portal.gazetteer);
+        mapped.is_shortened = between.count() > DRAWN;
+        mapped.show_map(map.leading_to(Some(link)), &shelf.visit.portal.gazetteer);
         let ranked = Panel {
             also_from: vec![brief::origin(self.release)],
             ..preset("top_flows", Form::Ranked, &drawn)
@@ -313,17 +314,11 @@ impl Offer<'_> {
         among.sort_by_key(|flow| position(flow.start()));
         let mut matrix = preset("matrix", Form::Matrix, &among);
         matrix.series.sort_by_key(|series| position(&series.part.as_ref()?.code));
-        let pooled: Vec<&Entry<'_>> = view
-            .entries
-            .iter()
-            .filter(|flow| focus.is_none() && is_pool(flow.end()))
-            .take(DRAWN)
-            .collect();
-        brief.panels.extend(
-            [matrix, preset("pooled_flows", Form::Ranked, &pooled)]
-                .into_iter()
-                .filter(|panel| !panel.rows.is_empty()),
-        );
+        let pooled: Vec<&Entry<'_>> =
+            view.entries.iter().filter(|flow| focus.is_none() && is_pool(flow.end())).collect();
+        let mut pooled = preset("pooled_flows", Form::Ranked, &pooled);
+        pooled.truncate(DRAWN);
+        brief.panels.extend([matrix, pooled].into_iter().filter(|panel| !panel.rows.is_empty()));
         Ok(())
     }
 }

@@ -7,15 +7,17 @@ use axum::http::{Method, StatusCode};
 use axum::response::{IntoResponse, Redirect, Response};
 use serde_json::{Value, json};
 
-use crate::brief::{Label, Shelf};
+use crate::brief::{Shelf, Subject};
 use crate::lists::SavedList;
 use crate::page::{Answer, Page, Refusal};
 use crate::source;
-use crate::subjects::Names;
+use crate::subjects::{Kind, Names};
+use crate::visible::is_invisible;
 use crate::visit::{Visit, Visiting};
 
 const LISTS_MAX: usize = 100;
 const NAME_MAX: usize = 64;
+const MEMBERS_SHOWN: usize = 12;
 
 pub async fn show(Extension(visit): Visiting, method: Method) -> Answer<Response> {
     source::reading(&visit, move |visit, source| {
@@ -23,11 +25,17 @@ pub async fn show(Extension(visit): Visiting, method: Method) -> Answer<Response
         let shelf = Shelf::new(visit, source)?;
         let names = Names::new(&shelf)?;
         let edited = names.lists.iter().find(|list| list.is_called(visit.field("edit")));
+        let texts = |list: &SavedList| -> Vec<String> { list.members.iter().map(|member| names.text_for(member)).collect() };
         let typed: Value = match edited.filter(|_| method != Method::POST) {
-            Some(list) => json!({ "name": list.name, "members": list.members.join("\n"), "kind": if list.is_territory { "territory" } else { "" } }),
+            Some(list) => json!({ "name": list.name, "members": texts(list).join("\n"), "kind": if list.is_territory { "territory" } else { "" } }),
             None => ["name", "members", "kind"].map(|name| (name, visit.field(name))).into_iter().collect(),
         };
-        let mut page = Page::new("lists.html", json!({ "lists": names.lists, "typed": typed, "edit": edited.map(|list| &list.name) }));
+        let listed = |list: &SavedList| {
+            let first: Vec<String> = list.members.iter().take(MEMBERS_SHOWN).map(|member| names.text_for(member)).collect();
+            json!({ "name": list.name, "is_territory": list.is_territory, "first": first, "count": list.members.len() })
+        };
+        let listed: Vec<Value> = names.lists.iter().map(listed).collect();
+        let mut page = Page::new("lists.html", json!({ "lists": listed, "typed": typed, "edit": edited.map(|list| &list.name) }));
         if method != Method::POST {
             return Ok(page.into_response());
         }
@@ -54,7 +62,7 @@ fn list_of_form(
 ) -> Result<SavedList, &'static str> {
     let name = visit.field("name").trim();
     let is_plain = name.starts_with(char::is_alphanumeric)
-        && !name.contains(|letter: char| letter.is_control() || ";+\"".contains(letter));
+        && !name.contains(|letter: char| is_invisible(letter) || ";+\"".contains(letter));
     if !is_plain || name.chars().count() > NAME_MAX {
         return Err("lists.bad_name");
     }
@@ -64,12 +72,13 @@ fn list_of_form(
     let found = names.read(visit.field("members"));
     *unknown = json!(found.unknown);
     // A saved territory is kept as its members, so that no list depends on another.
-    let member = |label: &Label| {
-        let is_saved = names.lists.iter().any(|list| list.is_called(label.token()));
-        if is_saved { label.code.clone() } else { label.token().to_owned() }
+    let member = |subject: &Subject| {
+        let is_saved =
+            |list: &&SavedList| Kind::List.reference(&list.name) == subject.label.token();
+        let saved = names.lists.iter().find(is_saved);
+        saved.map_or_else(|| subject.label.token().to_owned(), |list| list.members.join("+"))
     };
-    let members: Vec<String> =
-        found.subjects.iter().map(|subject| member(&subject.label)).collect();
+    let members: Vec<String> = found.subjects.iter().map(member).collect();
     let is_territory = visit.field("kind") == "territory";
     let faults = [
         (others.len() >= LISTS_MAX, "lists.too_many"),

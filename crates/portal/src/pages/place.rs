@@ -113,12 +113,12 @@ fn add_rivals<'page>(
             .min_by_key(|(key, code)| (code != typed, *key != kind));
         let by_name = names.read(typed).subjects.into_iter().find(is_place);
         let single = found.map(|(key, code)| names.place(key, &code));
-        match if subjects[0].label.key == Label::TERRITORY {
+        match if subjects[0].label.key == Label::TERRITORY || names.referenced(typed).is_some() {
             by_name.or(single)
         } else {
             single.or(by_name)
         } {
-            Some(rival) if subjects.iter().any(|it| it.label.code == rival.label.code) => {}
+            Some(rival) if subjects.iter().any(|it| it.label.token() == rival.label.token()) => {}
             Some(rival) => subjects.push(rival),
             None => unknown.push(typed),
         }

@@ -126,7 +126,7 @@ fn overview(shelf: &Shelf<'_>, zones: &[OwnZone]) -> Result<Vec<Panel>> {
         let mut busiest = Panel { id: "busiest", form: Form::Ranked, ..panel.clone() };
         busiest.retain(|it| it.value.is_some());
         busiest.truncate(LISTED);
-        panel.more = map.shown(gazetteer);
+        panel.show_map(map, gazetteer);
         panels = vec![panel, busiest];
         break;
     }

@@ -1,6 +1,10 @@
 //! The explorer and saved lists, on a town whose true visitors are known: 1,200 a day from 5 October, and 900 before.
 
 use std::collections::BTreeMap;
+use std::io::{Cursor, Read, read_to_string};
+
+use calamine::{DataType, Reader, Xlsx};
+use zip::ZipArchive;
 
 use crate::served::{Browser, MARKUP, Served};
 
@@ -76,6 +80,7 @@ pub fn a_list_is_its_partners_own_and_becomes_files(served: &Served) {
     for (name, members, said) in [
         ("HS1", "HS2", "has this name"),
         ("Far", "HS1\nAtlantis9", "Atlantis9"),
+        ("Back\u{202e}wards", "HS1", "Give a name"),
         ("Long", &"HS1\n".repeat(201), "more than 200"),
     ] {
         let refused = save(name, members, "list");
@@ -107,4 +112,47 @@ pub fn a_list_is_its_partners_own_and_becomes_files(served: &Served) {
             file.head
         );
     }
+}
+
+pub fn slides_have_their_map_their_data_and_their_method(served: &Served) {
+    let mut buyer = served.signed_in("all-buyer");
+    let mut deck = |query: &str| {
+        let file = buyer.get(&format!("/explore?measure=visits&{query}&slides=yes"));
+        ZipArchive::new(Cursor::new(file.bytes)).unwrap()
+    };
+    let mut by_day = deck("of=HS1&by=day&period=2026-W41");
+    let mut data = Vec::new();
+    by_day.by_name("ppt/embeddings/data0.xlsx").unwrap().read_to_end(&mut data).unwrap();
+    let sheet = Xlsx::new(Cursor::new(data)).unwrap().worksheet_range("Sheet1").unwrap();
+    assert_eq!(sheet.height(), 1 + 7);
+    for row in sheet.rows().skip(1) {
+        let [value, plus, minus] = [1, 2, 3].map(|column| row[column].as_f64().unwrap());
+        assert!((value - minus..=value + plus).contains(&1_200.0), "{row:?}");
+    }
+    let text = |archive: &mut ZipArchive<Cursor<Vec<u8>>>| -> String {
+        let parts = 0..archive.len();
+        parts.filter_map(|part| read_to_string(archive.by_index(part).unwrap()).ok()).collect()
+    };
+    let slides = text(&mut by_day);
+    assert!(slides.contains("Sheet1!$B$2:$B$8") && slides.contains("They are no random sample"));
+    assert!(text(&mut deck("by=present_in&show=map")).contains("<a:custGeom>"));
+    let annex = buyer.get("/place?code=HS1&annex=yes").body;
+    for heading in
+        ["Sample", "Weights", "Definitions", "Checks against independent counts", "Revisions"]
+    {
+        assert!(annex.contains(&format!("<h2>{heading}</h2>")), "{heading}");
+    }
+}
+
+pub fn a_name_keeps_its_place_when_another_is_given_it(served: &Served) {
+    let mut buyer = served.signed_in("all-buyer");
+    let saved = [("name", "Towns"), ("members", "Stornoway"), ("kind", "list")];
+    assert_eq!(buyer.submit("/lists", &saved).status, 303);
+    let before = rows(&mut buyer, "measure=visits&of=Towns");
+    assert!(before[0]["territory"].contains("HS1"), "{before:?}");
+    served.run("zones add Stornoway --circle 58.3300,-6.3300,100", "");
+    assert_eq!(rows(&mut buyer, "measure=visits&of=Towns"), before);
+    assert!(buyer.get("/lists").body.contains("town:Stornoway"));
+    let too_long = buyer.get("/explore?of=HS1&period=2025-01-01..2026-10-09").body;
+    assert!(too_long.contains("up to 366 days") && !too_long.contains("Try a postcode"));
 }

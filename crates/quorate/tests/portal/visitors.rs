@@ -89,6 +89,8 @@ fn a_week_meets_the_one_before_and_last_years_within_an_agreement() {
 
     crate::explorer::views_hold_the_truth_and_stay_within_an_agreement(&served);
     crate::explorer::a_list_is_its_partners_own_and_becomes_files(&served);
+    crate::explorer::slides_have_their_map_their_data_and_their_method(&served);
+    crate::explorer::a_name_keeps_its_place_when_another_is_given_it(&served);
     let late = page("late-buyer", "code=HS1&week=2026-09-28");
     assert!(
         late.contains("(on 4 of 7 days)")

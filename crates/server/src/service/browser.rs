@@ -65,6 +65,15 @@ impl Service {
         Ok(body::whole(&self.limits, login.user.name.as_str(), body).await?)
     }
 
+    /// Reserves some of a user's memory for a page or a file that is about to be built.
+    ///
+    /// # Errors
+    /// `F15` when too much memory is reserved already.
+    #[doc(hidden)]
+    pub fn reserve(&self, login: &Login, bytes: usize) -> Result<Held> {
+        self.limits.keep(login.user.name.as_str(), bytes)
+    }
+
     /// A file that was made for a reader: it counts against the reader's memory, and stops when the reader's rights end.
     ///
     /// # Errors

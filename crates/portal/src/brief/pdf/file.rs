@@ -1,4 +1,4 @@
-//! Texts, rectangles and one picture on pages of A4, as a PDF file (ISO 32000-1; its font as in section 9.7).
+//! Texts, shapes and one picture on pages of A4, as a PDF file (ISO 32000-1; its font as in section 9.7).
 //!
 //! The font is embedded. It has Latin, Greek and Cyrillic letters; scripts that need shaping are not laid out.
 
@@ -8,11 +8,14 @@ use std::io::Write;
 use error::{Code, Error, Result};
 use flate2::Compression;
 use flate2::write::ZlibEncoder;
-use pdf_writer::types::{CidFontType, FontFlags, SystemInfo, TextRenderingMode, UnicodeCmap};
+use pdf_writer::types::{
+    CidFontType, FontFlags, LineJoinStyle, SystemInfo, TextRenderingMode, UnicodeCmap,
+};
 use pdf_writer::{Content, Filter, Name, Pdf, Rect, Ref, Str, TextStr};
 use ttf_parser::{Face, GlyphId};
 
 use super::logo::Picture;
+use crate::map::drawing::Shape;
 
 pub const WIDTH: f64 = 595.0;
 pub const HEIGHT: f64 = 842.0;
@@ -39,8 +42,27 @@ impl Style {
     }
 }
 
+pub struct Font(Face<'static>);
+
+impl Font {
+    pub fn new() -> Result<Self> {
+        let face = Face::parse(dejavu::sans_condensed::regular(), 0);
+        face.map(Self).map_err(|cause| Error::fault_from(Code::F13, cause))
+    }
+
+    /// The font has Hebrew and Arabic letters, but they would run from left to right, so they count as missing.
+    fn glyph(&self, letter: char) -> Option<GlyphId> {
+        let runs_leftwards = matches!(letter, '\u{590}'..='\u{8FF}' | '\u{FB1D}'..='\u{FDFF}' | '\u{FE70}'..='\u{FEFC}');
+        self.0.glyph_index(letter).filter(|_| !runs_leftwards)
+    }
+
+    pub fn prints(&self, text: &str) -> bool {
+        text.is_ascii() || text.chars().all(|letter| self.glyph(letter).is_some())
+    }
+}
+
 pub struct Paper {
-    face: Face<'static>,
+    font: Font,
     finished: Vec<Content>,
     page: Content,
     /// The letter of each glyph that was used, so that the text can be searched and copied.
@@ -57,6 +79,12 @@ const fn points(length: f64) -> f32 {
     length as f32
 }
 
+/// From six hexadecimal digits.
+pub fn colour(digits: &str) -> Colour {
+    let [_, red, green, blue] = u32::from_str_radix(digits, 16).unwrap_or_default().to_be_bytes();
+    [red, green, blue].map(|part| f32::from(part) / 255.0)
+}
+
 fn deflated(bytes: &[u8]) -> Result<Vec<u8>> {
     let mut encoder = ZlibEncoder::new(Vec::new(), Compression::new(3));
     encoder
@@ -67,10 +95,8 @@ fn deflated(bytes: &[u8]) -> Result<Vec<u8>> {
 
 impl Paper {
     pub fn new() -> Result<Self> {
-        let face = Face::parse(dejavu::sans_condensed::regular(), 0)
-            .map_err(|cause| Error::fault_from(Code::F13, cause))?;
         Ok(Self {
-            face,
+            font: Font::new()?,
             finished: Vec::new(),
             page: Content::new(),
             letters: BTreeMap::new(),
@@ -88,16 +114,16 @@ impl Paper {
     }
 
     fn glyph(&self, letter: char) -> GlyphId {
-        self.face.glyph_index(letter).unwrap_or_default()
+        self.font.glyph(letter).unwrap_or_default()
     }
 
     /// A length of the font, for a size of 1.
     fn scaled(&self, units: impl Into<f64>) -> f64 {
-        units.into() / f64::from(self.face.units_per_em())
+        units.into() / f64::from(self.font.0.units_per_em())
     }
 
     fn advance(&self, glyph: GlyphId) -> f64 {
-        self.scaled(self.face.glyph_hor_advance(glyph).unwrap_or_default())
+        self.scaled(self.font.0.glyph_hor_advance(glyph).unwrap_or_default())
     }
 
     pub fn width(&self, text: &str, style: Style) -> f64 {
@@ -152,6 +178,31 @@ impl Paper {
         let [left, bottom, width, height] =
             [left, HEIGHT - top - height, width, height].map(points);
         self.page.set_fill_rgb(red, green, blue).rect(left, bottom, width, height).fill_nonzero();
+    }
+
+    /// Paths whose points are counted from `origin`.
+    pub fn shape(&mut self, shape: &Shape, origin: [f64; 2]) {
+        let [red, green, blue] = colour(shape.stroke);
+        self.page.set_stroke_rgb(red, green, blue).set_line_width(points(shape.width));
+        self.page.set_line_join(LineJoinStyle::RoundJoin);
+        if let Some([red, green, blue]) = shape.fill.map(colour) {
+            self.page.set_fill_rgb(red, green, blue);
+        }
+        for path in &shape.paths {
+            for (position, [left, top]) in path.iter().enumerate() {
+                let [left, bottom] = [origin[0] + left, HEIGHT - origin[1] - top].map(points);
+                if position == 0 {
+                    self.page.move_to(left, bottom);
+                } else {
+                    self.page.line_to(left, bottom);
+                }
+            }
+        }
+        if shape.fill.is_some() {
+            self.page.fill_even_odd_and_stroke();
+        } else {
+            self.page.stroke();
+        }
     }
 
     pub fn picture(&mut self, picture: Picture, [left, top, width, height]: [f64; 4]) {
@@ -214,10 +265,10 @@ impl Paper {
         }
         pdf.cmap(to_letters, &letters.finish());
         let (bounds, thousandths) =
-            (self.face.global_bounding_box(), |units: i16| points(1_000.0 * self.scaled(units)));
+            (self.font.0.global_bounding_box(), |units: i16| points(1_000.0 * self.scaled(units)));
         let [left, bottom, right, top] =
             [bounds.x_min, bounds.y_min, bounds.x_max, bounds.y_max].map(thousandths);
-        let [ascent, descent] = [self.face.ascender(), self.face.descender()].map(thousandths);
+        let [ascent, descent] = [self.font.0.ascender(), self.font.0.descender()].map(thousandths);
         pdf.font_descriptor(descriptor)
             .name(FONT)
             .flags(FontFlags::SYMBOLIC)
@@ -233,5 +284,15 @@ impl Paper {
             .filter(Filter::FlateDecode)
             .pair(Name(b"Length1"), i32::try_from(bytes.len()).unwrap_or(0));
         Ok(font)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn scripts_that_would_be_boxes_or_backwards_are_known() {
+        let font = super::Font::new().unwrap();
+        assert!(["Łódź", "Αθήνα", "Київ"].iter().all(|name| font.prints(name)));
+        assert!(!["ঢাকা", "東京", "القاهرة", "חיפה"].iter().any(|name| font.prints(name)));
     }
 }

@@ -12,14 +12,16 @@ use serde_json::json;
 use super::fit::Fitted;
 use super::tables::SIDE_BY_SIDE;
 use super::wish::form_name;
-use crate::brief::{Axis, Entry, Form, Label, Line, Panel, Pivot, Shelf, View, is_end};
+use crate::brief::{
+    Axis, Entry, Form, Label, Line, Panel, Pivot, Shelf, View, is_end, wants_all_numbers,
+};
 use crate::cells::{Cell, PoolMembers};
 
 /// An axis with more labels than this is no set of columns.
 const COLUMNS_MAX: usize = 14;
 /// A list with more names than this leaves out the hidden ones.
 const SHORT_LIST: usize = 31;
-/// The most numbers of a view; the largest are kept.
+/// The most numbers of a page; the largest are kept. A file of data has all, or is refused.
 const ENTRIES_MAX: usize = 20_000;
 
 pub const ORDERS: [&str; 5] = ["listed", "largest", "smallest", "rise", "fall"];
@@ -116,7 +118,7 @@ pub fn panel<'page>(
         _ => !is_long,
     };
     let mut entries: Vec<&Entry<'_>> = view.entries.iter().filter(is_listed).collect();
-    let is_cut = entries.len() > ENTRIES_MAX;
+    let is_cut = entries.len() > ENTRIES_MAX && !wants_all_numbers(shelf.visit);
     if is_cut {
         entries.sort_by(|first, second| {
             second
@@ -134,6 +136,7 @@ pub fn panel<'page>(
         pivot.column_axis = None;
     }
     let mut panel = view.pivot(shelf, blank(fitted, view, id), pivot, entries);
+    panel.is_shortened = fitted.subjects.is_shortened;
     let row_axes: Vec<Axis> = axes
         .iter()
         .enumerate()
@@ -182,20 +185,13 @@ pub fn panel<'page>(
         _ if panel.rows.len() * panel.series.len() > 35 || panel.by == "hour" => Form::Lines,
         _ => Form::Columns,
     };
-    panel.more = map.filter(|_| show == "map").map_or_else(
-        || json!({}),
-        |mut map| {
-            map.chosen = fitted
-                .wish
-                .subjects
-                .iter()
-                .take(SIDE_BY_SIDE)
-                .map(|subject| subject.label.code.clone())
-                .collect();
-            map.is_catchment = true;
-            map.shown(&shelf.visit.portal.gazetteer)
-        },
-    );
+    panel.more = json!({});
+    if let Some(mut map) = map.filter(|_| show == "map") {
+        let chosen = fitted.wish.subjects.iter().take(SIDE_BY_SIDE);
+        map.chosen = chosen.map(|subject| subject.label.code.clone()).collect();
+        map.is_catchment = true;
+        panel.show_map(map, &shelf.visit.portal.gazetteer);
+    }
     panel.more["display"] = json!({
         "order": order, "orders": orders, "show": show, "shows": shows, "is_cut": is_cut, "unlike_months": view.unlike_months,
         "lacks_small": is_long && view.published().count() < view.entries.len() || row_axes.iter().any(|axis| axis.key().is_some_and(is_end)),

@@ -161,7 +161,7 @@ impl Wish {
                 text => text.to_owned(),
             };
             let when = text.parse().ok();
-            found.unknown.extend((when.is_none() && !text.is_empty()).then_some(text));
+            found.wrong_periods.extend((when.is_none() && !text.is_empty()).then_some(text));
             when
         };
         let when = period("period").unwrap_or_default();

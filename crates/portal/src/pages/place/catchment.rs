@@ -50,7 +50,7 @@ pub fn panels(
             *row = shelf.label(Dimension::District, only);
         }
     }
-    panel.more = map.shown(gazetteer);
+    panel.show_map(map, gazetteer);
     panel.more["core"] = json!({
         "share": Cell::of(&reached), "is_reached": catchment.is_core_whole(), "rows": core.len(),
         "places": inside.len(), "has_residents": catchment.has_residents,

@@ -168,7 +168,7 @@ fn nearby(shelf: &Shelf<'_>, answer: &Cut<'_>, subjects: &[Subject]) -> Result<O
     map = map.leading_to(Some(
         shelf.link("/place", (if level == Level::Lad { "lad" } else { "code" }, "")),
     ));
-    panel.more = map.shown(gazetteer);
+    panel.show_map(map, gazetteer);
     Ok(Some(panel))
 }
 
@@ -181,6 +181,6 @@ fn zone_map(shelf: &Shelf<'_>, zone: &OwnZone, subject: &[Subject]) -> Result<Pa
     let mut map = Map::of_panel(Level::District, &panel);
     map = map.leading_to(Some(shelf.link("/place", ("code", ""))));
     map.add_zone(gazetteer, zone, None);
-    panel.more = map.shown(gazetteer);
+    panel.show_map(map, gazetteer);
     Ok(panel)
 }

@@ -14,6 +14,7 @@ use serde_json::json;
 
 use crate::page::{Answer, Page, Refusal};
 use crate::secret;
+use crate::visible::{is_invisible, visible};
 use crate::visit::{Visit, Visiting};
 
 /// 300 kB: every page loads the logo.
@@ -26,7 +27,7 @@ pub fn of(visit: &Visit) -> Option<Brand> {
     let seller = if own.client_title().is_some() { own.chain.first() } else { Some(&own) };
     let seller = &seller.filter(|it| it.adds_clients())?.partner;
     let mut brand = Brand::default();
-    brand.name = fs::read_to_string(path(visit, seller, "name")).ok()?;
+    brand.name = visible(&fs::read_to_string(path(visit, seller, "name")).ok()?);
     brand.logo = fs::read(path(visit, seller, "logo")).ok();
     Some(brand)
 }
@@ -73,7 +74,7 @@ pub async fn change(Extension(visit): Visiting) -> Answer<Response> {
 /// The text that says what is wrong with the form, if anything is.
 fn mistake(visit: &Visit) -> Option<&'static str> {
     let (name, logo) = (visit.field("name").trim(), &visit.upload);
-    if !(1..=NAME_LETTERS_MAX).contains(&name.chars().count()) || name.contains(char::is_control) {
+    if !(1..=NAME_LETTERS_MAX).contains(&name.chars().count()) || name.contains(is_invisible) {
         return Some("brand.wrong_name");
     }
     let is_fit = logo.is_empty() || logo.len() <= LOGO_BYTES_MAX && logo_media_type(logo).is_some();

@@ -16,6 +16,7 @@ use serde_json::{Value, json};
 use super::clients;
 use crate::gazetteer::plain;
 use crate::page::{Answer, Page};
+use crate::visible::is_invisible;
 use crate::visit::{Visit, Visiting};
 
 /// The kinds of client, as the ledger names their classes. A public authority needs an agreement with the operator.
@@ -171,7 +172,7 @@ fn codes_of(visit: &Visit, seller: &Partner, text: &str) -> Vec<String> {
 
 fn line(text: &str, called: &str) -> Result<String> {
     let text = text.trim();
-    if (1..=LINE_LETTERS_MAX).contains(&text.chars().count()) && !text.contains(char::is_control) {
+    if (1..=LINE_LETTERS_MAX).contains(&text.chars().count()) && !text.contains(is_invisible) {
         return Ok(text.to_owned());
     }
     Err(wrong(format!("{called} is empty or too long"))
