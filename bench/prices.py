@@ -3,9 +3,10 @@
     python prices.py QUORATE --real FOLDER       # FOLDER has msweb_visits.csv.gz and msweb_vroots.csv
     python prices.py QUORATE --simulated SIMS
 
-Each seeded question is asked by default, after the catalogue is released if it can be. Its *error* is the half-width, as a share, within which
-the numbers of nine tenths of its published people are. What it *needed* is found by bisection in a copy whose policy has one fixed
-price: the least price at which the same groups have that error, or 10 % if that is more. Steps are a factor of √2.
+Each seeded question is asked by default, after the catalogue is released if it can be. Its *error* is the half-width,
+as a share, within which the numbers of nine tenths of its published people are. What it *needed* is found by bisection
+in a copy whose policy has one fixed price: the least price at which the same groups have that error, or 10 % if that
+is more. Steps are a factor of √2.
 """
 
 import csv
@@ -112,7 +113,8 @@ def question(rng: random.Random, world: World) -> tuple[str, str]:
         kind = "negated cohort" if negation else "cohort"
         where.append(f"subscriber_id {negation}IN (SELECT subscriber_id FROM {view} WHERE {second})")
     key = rng.choice(keys) if rng.random() < 0.5 else None
-    sql = f"SELECT {key or 0} AS key, {number} AS n, {PEOPLE} + 0 AS people FROM {view} JOIN subscriber USING (subscriber_id)"
+    columns = f"{key or 0} AS key, {number} AS n, {PEOPLE} + 0 AS people"
+    sql = f"SELECT {columns} FROM {view} JOIN subscriber USING (subscriber_id)"
     return kind, sql + (f" WHERE {' AND '.join(where)}" if where else "") + (f" GROUP BY {key}" if key else "")
 
 

@@ -92,8 +92,9 @@ fn ask(world: &World, flags: &[&str], sql: &str) -> BTreeMap<String, f64> {
 #[test]
 fn every_table_is_weighted_by_the_people_whom_it_counts_and_outsiders_only_visit() {
     let world = city();
-    let release = |product| world.data(&["release", "run", product, "--period", "2026-10", "--partial"]);
- release("residents");
+    let release =
+        |product| world.data(&["release", "run", product, "--period", "2026-10", "--partial"]);
+    release("residents");
     let check = |flags: &[&str], sql: &str, expected: [f64; 2], within: f64| {
         let found = ask(&world, flags, sql);
         for (ward, expected) in ["W", "E"].into_iter().zip(expected) {
@@ -128,13 +129,13 @@ fn every_table_is_weighted_by_the_people_whom_it_counts_and_outsiders_only_visit
         "{residents}"
     );
     // A question about one gender uses the model's prior. What so few people teach it is noisy, and can lose a third of these.
- let people = "SELECT v.district, COUNT(DISTINCT subscriber_id) FROM stay v JOIN subscriber USING (subscriber_id) \
+    let people = "SELECT v.district, COUNT(DISTINCT subscriber_id) FROM stay v JOIN subscriber USING (subscriber_id) \
                   WHERE gender = 'F' AND segment";
     check(&[], &format!("{people} <> 'resident' GROUP BY 1"), [3_000.0, 0.0], 800.0);
     // The children are not among them, whatever is attested.
     check(&[], &format!("{people} = 'resident' GROUP BY 1"), [5_000.0, 6_000.0], 800.0);
     release("visitors");
-// Noise is the same in an answer and in its weighted form, so their quotient is the weight.
+    // Noise is the same in an answer and in its weighted form, so their quotient is the weight.
     for (sql, counted) in [
         ("SELECT home_district, COUNT(*) FROM routine GROUP BY 1", [5_000.0, 6_000.0]),
         (

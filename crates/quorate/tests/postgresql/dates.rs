@@ -245,8 +245,9 @@ fn a_filter_or_a_grouping_of_time_is_that_of_a_column_of_dates_or_is_refused() {
     two_months(folder.path());
     succeeds(&data, &["mirror", &mirror.address()]);
     for (number, [table, column, date, figure]) in COLUMNS.iter().enumerate() {
-        mirror
-            .ask(&format!("CREATE TABLE typed_{number} AS SELECT {date} AS {column}, {figure} FROM {table}"));
+        mirror.ask(&format!(
+            "CREATE TABLE typed_{number} AS SELECT {date} AS {column}, {figure} FROM {table}"
+        ));
         let months =
             format!("SELECT count(DISTINCT date_trunc('month', {column})) FROM typed_{number}");
         assert_eq!(mirror.ask(&months), "2", "{table}");
