@@ -15,7 +15,6 @@ use reference::{District, Level, OwnZone, Ring};
 use serde::Serialize;
 use serde_json::{Value, json};
 
-use crate::brief::Panel;
 use crate::cells::{Cell, PoolMembers};
 use crate::gazetteer::{Entry, Gazetteer, Point, Town};
 use crate::page::{Answer, compressed};
@@ -96,12 +95,6 @@ impl Map {
             cells.iter().filter_map(|cell| Some(cell.value? / f64::from(districts(cell).max(1))));
         let map = Self::of(Level::District, cells, means.collect());
         Self { pools, ..map }
-    }
-
-    /// The map of a panel's first series.
-    pub fn of_panel(level: Level, panel: &Panel) -> Self {
-        let cells = panel.series.first().map_or(&[][..], |it| &it.cells);
-        Self::of(level, cells, cells.iter().filter_map(|it| it.value).collect())
     }
 
     /// The same map, on which a click leads to `link` with a place's code at the end.

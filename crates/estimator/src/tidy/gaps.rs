@@ -8,11 +8,13 @@ use error::Result;
 use publication::dimension::{DAY_TYPES, Dimension};
 use publication::pools::is_pool;
 
-use super::rows::OTHER_PAIRS;
 use crate::calendar::measured_days;
 use crate::estimator::{Estimator, Layout};
 use crate::published::Basis;
 use crate::request::{Request, far_end_of};
+
+/// The second place or site in the row that stands for all pairs without a row of their own.
+pub(super) const OTHER_PAIRS: &str = "other";
 
 /// The labels of the rows of a request by a subject, for each place or site of its measure but the `listed` ones.
 pub(super) fn unlisted(

@@ -11,6 +11,7 @@ use publication::pools::is_pool;
 
 use super::TidyTable;
 use super::columns::{Content, End, Position};
+use super::gaps::{OTHER_PAIRS, unlisted};
 use crate::calendar::measured_days;
 use crate::estimate::{Answer, Change, Comparison, Estimate, Figure, State};
 use crate::estimator::Estimator;
@@ -25,9 +26,6 @@ pub type Row = Vec<Option<String>>;
 
 /// The kind, the code and the name in the row of all places or sites together.
 pub const ALL_PLACES: &str = "all";
-
-/// The second place or site in the row that stands for all pairs without a row of their own.
-pub(super) const OTHER_PAIRS: &str = "other";
 
 /// The kind of a row about small places that are counted together.
 pub(super) const POOL: &str = "pool";
@@ -139,7 +137,7 @@ impl TidyTable {
             others.extend(second.into_iter().flat_map(|at| self.other_pairs(estimates, at)));
             let state = if answer.is_some() { State::Withheld } else { State::NotMeasured };
             let subjects = estimates.iter().map(|estimate| estimate.labels[0].as_str()).collect();
-            let gaps = super::gaps::unlisted(estimator, &asked.request, &subjects)?.into_iter();
+            let gaps = unlisted(estimator, &asked.request, &subjects)?.into_iter();
             others.extend(gaps.map(|labels| Estimate::absent(labels, state, self.measure.unit)));
         }
         let columns = self.columns();

@@ -183,6 +183,14 @@ fn fixed_labels(shelf: &Shelf<'_>, release: &Manifest, line: &Line) -> Vec<Label
         .collect()
 }
 
+impl Map {
+    /// The map of a panel's first series.
+    pub fn of_panel(level: Level, panel: &Panel) -> Self {
+        let cells = panel.series.first().map_or(&[][..], |series| &series.cells);
+        Self::of(level, cells, cells.iter().filter_map(|cell| cell.value).collect())
+    }
+}
+
 impl Panel {
     /// Its first series on a map: arrows if its rows are pairs of places, and shades if they are places.
     pub fn map(&self, shelf: &Shelf<'_>, pools: PoolMembers) -> Option<Map> {

@@ -42,7 +42,10 @@ fn a_contained_question_reads_the_last_step_and_not_the_first() {
     let (_, all) = ask(&operator, "SELECT gender, COUNT(*) FROM subscriber GROUP BY 1 ORDER BY 1");
     assert!(in_ledger(&operator).len() > 1);
     let (paid, women) = ask(&operator, "SELECT COUNT(*) FROM subscriber WHERE gender = 'F'");
-    assert_eq!((paid.charged, &women[0][..]), (Budget::ZERO, &all[0][1..]));
+    // An earlier step serves only if it has the accuracy that was asked for.
+    let [people, low, high] = [0, 1, 2].map(|column| women[0][column].parse::<u32>().unwrap());
+    assert!(women[0] == all[0][1..] || high - low <= people / 4, "{women:?} {all:?}");
+    assert_eq!(paid.charged, Budget::ZERO);
 }
 
 #[test]

@@ -248,8 +248,15 @@ fn released_tables_are_flights() {
             client.list_flights("").await.unwrap().try_collect().await.unwrap();
         let paths: Vec<String> =
             all.iter().map(|it| it.flight_descriptor.clone().unwrap().path.join(".")).collect();
-        let whole: Vec<_> =
-            paths.iter().filter(|it| !it.starts_with("released.residents__")).collect();
+        let whole: Vec<_> = paths
+            .iter()
+            .filter(|it| {
+                !["released.residents__", "released.dim_", "figures."]
+                    .iter()
+                    .any(|start| it.starts_with(start))
+            })
+            .collect();
+        assert!(paths.iter().any(|path| path == "figures.residents"));
         let estimates = ["estimates.residents", "estimates.residents_by_group"];
         assert_eq!(whole, [["released.residents", "released.residents_all"], estimates].concat());
         let columns = all[0].clone().try_decode_schema().unwrap();
