@@ -113,7 +113,7 @@ mod tests {
         assert!(stale.is_empty(), "read again, then run `cargo xtask proofs --renew`: {stale:#?}");
         let names = lines.keys().filter_map(|path| path.file_stem()?.to_str());
         let all = "accounting audit rights clients crowd event_briefs exclusions subtraction strata binned_quantile bounding burst cells_per_person clamped_sum clip clipped_sum clipped_vector consistency conversion derived accountant normal \
-               parts pools proportion quorum rescaling residual weighted_quorum gaussian tail charge sensitive tally release round usual_days within";
+               parts pools proportion quorum rescaling residual weighted_quorum gaussian tail charge sensitive steps tally release round usual_days within";
         assert_eq!(names.collect::<BTreeSet<_>>(), all.split(' ').collect());
     }
 

@@ -270,7 +270,8 @@ fn an_agreement_limits_pages_and_downloads(served: &Served) {
     let mut bea = served.signed_in("bea");
     for (name, start) in [("data.xlsx", "PK"), ("data.gpkg", "SQLite format 3"), ("sdmx.zip", "PK")]
     {
-        assert!(bea.get("/place?code=HS1").body.contains(name), "{name}");
+        assert!(served.signed_in("ada").get("/place?code=HS1").body.contains(name), "{name}");
+        assert!(!bea.get("/place?code=HS1").body.contains(name), "a buyer is shown estimates only");
         assert!(bea.get(&export(name)).body.contains(start), "{name}");
         assert!([&mut ian, &mut wes].iter_mut().all(|it| it.get(&export(name)).status > 400));
     }
