@@ -17,7 +17,7 @@ pub const PUBLISHED_ALREADY: &str = "the same groups are published already, free
 const CALCULATED: &str = "calculated numbers contain noise, but have no intervals";
 
 /// What is said of stays and trips unless the bounds are ranges.
-pub const ONLY_NOISE: &str = ", and intervals cover only noise";
+pub const ONLY_NOISE: &str = ", and intervals cover only noise; without quorate.weighted, people whom no event shows are missing";
 
 const LOWER_BOUND: &str = "some numbers are lower bounds: the method misses much of what they count, as it does of \
                            trips under 2 km and trips between errands";
