@@ -145,7 +145,7 @@ def score(operator: Operator, kind: str, sql: str) -> Row:
     answer = operator.ask(sql)
     paid = sum(float(it["rho"]) for it in answer.get("questions", []))
     people = {row["key"]: row["people"] for row in answer.get("rows", []) if row["people"]}
-    result = {"kind": kind, "paid": paid, "error": error(answer.get("rows", []), people)}
+    result: dict[str, Any] = {"kind": kind, "paid": paid, "error": error(answer.get("rows", []), people)}
     if paid and result["error"] < math.inf:
         result["ratio"] = paid / needed(operator, sql, people, max(AIM, result["error"]))
     print(*(f"{name} {result[name]:.3g}" for name in ["paid", "error", "ratio"] if name in result), sql, flush=True)
