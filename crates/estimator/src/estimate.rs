@@ -290,6 +290,13 @@ impl Estimate {
         }
     }
 
+    /// The mean of some estimates, with absent ones treated as in [`Self::sum`].
+    #[must_use]
+    pub fn mean(labels: Vec<String>, parts: Vec<Self>) -> Self {
+        let count = float(parts.len().max(1));
+        Self::sum(labels, parts).times(1.0 / count)
+    }
+
     /// The sum of some percentages of one whole; withheld if the rest may be fewer people than the floor.
     #[must_use]
     pub fn joint_share(shares: Vec<Self>) -> Self {
@@ -368,12 +375,6 @@ pub(crate) fn bound_small_parts(parts: &mut [Estimate]) {
         let imputed = smallest.combine(&share, |smallest, share| smallest * share);
         part.quantity = Some(imputed.corrected_from(0.0, Correction::SmallParts));
     }
-}
-
-/// The mean of the estimates of some days.
-pub(crate) fn mean(labels: Vec<String>, days: Vec<Estimate>) -> Estimate {
-    let count = float(days.len().max(1));
-    Estimate::sum(labels, days).times(1.0 / count)
 }
 
 impl Answer<'_> {

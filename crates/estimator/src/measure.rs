@@ -251,10 +251,12 @@ const PROFILE_IN_A_PLACE: &[Dimension] =
 
 publication::with_additions! {
     const REGION_AND_LENGTH: &[Dimension] = &[D::Region, D::LengthOfStay];
+    const TIMES_OF_VISITORS: [Split; 4] = [WHOLE, by(HOURS), by(DAYPARTS), by(&[D::DayOfWeek, D::Daypart])];
 }
 
 publication::without_additions! {
     const REGION_AND_LENGTH: &[Dimension] = &[D::Region];
+    const TIMES_OF_VISITORS: [Split; 3] = [WHOLE, by(HOURS), by(DAYPARTS)];
 }
 
 const DIFFERENT: Counted = Counted {
@@ -273,7 +275,7 @@ const DAILY: Counted = Counted { over_days: OverDays::Mean, ..DIFFERENT };
 
 /// Declares each measure as a static with its definition as its documentation, and lists them all.
 macro_rules! measures {
-    ($($item:ident $name:literal, $unit:ident, $subjects:expr, [$($split:expr),+], $definition:literal => $formula:ident $declared:expr;)*) => {
+    ($($item:ident $name:literal, $unit:ident, $subjects:expr, $splits:expr, $definition:literal => $formula:ident $declared:expr;)*) => {
         $(
             #[doc = $definition]
             pub static $item: Measure = Measure {
@@ -281,7 +283,7 @@ macro_rules! measures {
                 definition: $definition,
                 unit: Unit::$unit,
                 subjects: $subjects,
-                splits: &[$($split),+],
+                splits: &$splits,
                 formula: Formula::$formula($declared),
             };
         )*
@@ -389,13 +391,15 @@ measures! {
     };
 
     DAILY_VISITORS "daily_visitors", Count, PLACES,
-    [WHOLE, by(HOURS), by(DAYPARTS)],
+    TIMES_OF_VISITORS,
     "Visitors on an average day; by hour or part of the day, those who are there then. Of several places, a person counts in each."
     => Counted Counted {
         readings: &[
             read("footfall", AVERAGE_DAY),
             read("zone_footfall", AVERAGE_DAY),
             read("footfall_profiles", AVERAGE_DAY),
+            read("footfall_week", AVERAGE_DAY),
+            read("zone_footfall_week", AVERAGE_DAY),
             read("footfall", ROWS).by(DAY),
             read("zone_footfall", ROWS).by(DAY),
         ],

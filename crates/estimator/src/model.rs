@@ -13,7 +13,7 @@ use std::sync::LazyLock;
 
 use error::{Code, Error, Result};
 use publication::Ratio;
-use publication::dimension::Dimension;
+use publication::dimension::{Dimension, Field};
 use publication::uncertainty::{DEVIATIONS_OF_INTERVAL, NOISE_MAX, sampling_deviation};
 use serde::Deserialize;
 
@@ -160,7 +160,7 @@ fn with_error_of_weights(quantity: Quantity, origin: &Origin<'_>, cell: &Cell) -
             cell.weight_noise,
         )
         .with_factor_error(
-            origin.source(Source::named("sample"), cell, |key| key != Dimension::Day),
+            origin.source(Source::named("sample"), cell, |key| key.field() != Field::Day),
             sampling,
         )
 }

@@ -537,6 +537,19 @@ impl PrivatePlan {
         kind.and_then(|it| usize::try_from(it).ok()).unwrap_or_default()
     }
 
+    /// The loaded days over which a cell's average day is taken: those of its day of the week, of its kind of day, or all.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn days_averaged(&self, family: &Family, marginal: &Marginal, sum: &Sum, cell: u64) -> u64 {
+        let dimensions = Self::dimensions(family, marginal);
+        let position = Dimension::DAY_OF_WEEK.and_then(|key| self.position(&dimensions, key, cell));
+        let of_day_of_week = position.and_then(|position| {
+            self.codes.days_by_day_of_week().get(usize::try_from(position).ok()?).copied()
+        });
+        of_day_of_week
+            .map_or_else(|| sum.cap_on(self.kind_of_day(family, marginal, cell)), u64::from)
+    }
+
     /// How far cells of two kinds of day lie apart, and how many kinds there are.
     #[must_use]
     pub fn kinds_of_day(&self, family: &Family, marginal: &Marginal) -> (u64, u64) {

@@ -324,6 +324,8 @@ impl Policy {
         let own = self.product(product)?;
         let codes =
             own.codes((&snapshot.geography, &snapshot.sites), &self.coverage, snapshot.period);
+        let loaded = snapshot.days(own.product.view);
+        let codes = codes.with_days_of_week(snapshot.period, |day| loaded.contains(day));
         let codes = own.zoned(codes.with_dayparts(&self.dayparts), &snapshot.zones)?;
         let codes =
             own.paired(codes, &snapshot.sites, basis.and_then(|basis| basis.audiences.as_ref()));
@@ -343,8 +345,9 @@ impl Policy {
             !(is_of_one_city && family.marginals.iter().all(|table| table.by == [Dimension::Area]))
         });
         let days = snapshot.days_of_each_kind(own.product.view);
+        let of_month = |family| of_days(of_known_places(family, &codes), days, &codes);
         let (families, weighings): (Vec<Family>, Vec<_>) =
-            told_apart.map(|it| (of_days(of_known_places(it.0, &codes), days), *it.1)).unzip();
+            told_apart.map(|(family, weighing)| (of_month(family), *weighing)).unzip();
         if families.is_empty() {
             return Err(nothing_to_compare(product, &own.families_in(snapshot.period, &codes)));
         }
@@ -559,9 +562,16 @@ fn by_homes_alone(family: Family) -> Family {
 }
 
 /// The family with its average day taken over the loaded days, and its other sums limited by them.
-fn of_days(family: Family, days: [u32; 2]) -> Family {
+fn of_days(family: Family, days: [u32; 2], codes: &Codes) -> Family {
     let loaded = days.into_iter().sum::<u32>();
-    let days = if family.rows.contains(&Dimension::DayType) { days } else { [loaded, 0] };
+    let days = if family.rows.contains(&Dimension::DayType) {
+        days
+    } else if family.rows.iter().any(|key| key.is_day_of_week()) {
+        // The noise that a cell must keep grows with its days, so the most of any cell is safe for all.
+        [codes.days_by_day_of_week().into_iter().max().unwrap_or(1), 0]
+    } else {
+        [loaded, 0]
+    };
     let table = |mut it: Marginal| {
         for sum in it.sums.iter_mut().filter(|it| it.days.is_some()) {
             let most = days.into_iter().max().unwrap_or(1).max(1);
@@ -693,7 +703,9 @@ mod tests {
         product::write_templates(folder.path()).unwrap();
         let policy = Policy::read_folder(folder.path(), Geography::built_in()).unwrap();
         let family = policy.product("presence").unwrap().families[0].clone();
-        let sum = |days: [u32; 2]| of_days(family.clone(), days).marginals[0].sums[0].clone();
+        let codes = Codes::new(Geography::built_in(), SiteList::built_in(), &[]);
+        let sum =
+            |days: [u32; 2]| of_days(family.clone(), days, &codes).marginals[0].sums[0].clone();
         assert_eq!((sum([5, 0]).days, sum([5, 0]).cap), (Some([5, 0]), Some(5)));
         assert_eq!([0, 1].map(|kind| sum([5, 2]).cap_on(kind)), [5, 2]);
         assert_eq!(sum([0, 0]).cap, Some(1), "a month without a day still has a mechanism");

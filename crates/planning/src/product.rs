@@ -93,6 +93,7 @@ pub fn all() -> impl Iterator<Item = &'static Product> + Clone {
         .chain([&footfall::FOOTFALL_PROFILES, &footfall::ZONE_FOOTFALL])
         .chain(audience::ADDED)
         .chain(tourism::ADDED)
+        .chain(footfall::ADDED)
 }
 
 /// Whether a product has dimensions that this build lacks. Its line in a policy is then passed over.

@@ -80,6 +80,15 @@ function clock(form, update) {
 
 fold(document);
 
+// On a phone the explorer's choices would push its chart off the screen.
+if (matchMedia("(max-width: 48rem)").matches) {
+  for (const choices of document.querySelectorAll("details[data-folded-if-narrow]")) choices.open = false;
+}
+
+
+// A printed page needs its caveats.
+addEventListener("beforeprint", () => document.getElementById("about")?.setAttribute("open", ""));
+
 for (const form of document.querySelectorAll("form[data-live]")) {
   const update = updater(form);
   form.querySelector("[data-update]").hidden = true;

@@ -76,6 +76,7 @@ await step("Great Britain: the explorer's table turns into a chart, whose script
   try {
     await page.goto("/explore?of=LS1&measure=active_phones&by=hour&show=table");
     assert.equal(await page.evaluate(() => typeof Plot), "undefined");
+    await page.getByText("Filter, sort, or show as a map").click();
     await page.locator("#x-show").selectOption("");
     await page.locator(".chart svg").first().waitFor();
   } finally {

@@ -11,9 +11,14 @@ export const cell = (page, panel, row, column = 0) => page.locator(`#${panel} tb
 const tile = (page, title) => page.locator(".tile", { hasText: title }).locator("dd").first();
 const largest = cells => cells.toSorted((one, other) => other.adults - one.adults);
 
-export async function openPlace(demo, [first, ...rivals] = [PLACE], role = "buyer") {
+async function openOverview(demo, place = PLACE, role = "buyer") {
   await demo.enter(`Enter as ${role}`);
-  await demo.search(first, new RegExp(`^${first}`));
+  await demo.search(place, new RegExp(`^${place}`));
+  return demo.page;
+}
+
+export async function openPlace(demo, [first, ...rivals] = [PLACE], role = "buyer") {
+  await press(await openOverview(demo, first, role), "Visitors in detail");
   for (const rival of rivals) {
     await demo.page.getByLabel("Compare with another place").fill(rival);
     await press(demo.page, "Compare");
@@ -31,6 +36,11 @@ async function openFlows(demo) {
 async function choose(page, label, value) {
   await page.getByLabel(label, { exact: true }).selectOption(value);
   await page.waitForURL(url => [...url.searchParams.values()].includes(value));
+}
+
+/** On a phone, the explorer's choices are folded. */
+async function showChoices({ page, width }) {
+  if (width < 800) await page.getByText("Measure, period and breakdown").click();
 }
 
 /** Follows a link to a question and pays for it; returns its rows, each with the figure of a column. */
@@ -112,7 +122,7 @@ export const questions = {
     const [thisYear, lastYear] = await trueVisits(demo, "2026-10-05", null, "2025-10-06");
     const yearly = holds(await figure(tile(page, "last year")), 100 * (thisYear / lastYear - 1));
     await demo.check("visitors");
-    await demo.picture("place", page.locator(".heading"), page.locator(".chapter").first());
+    
     await choose(page, "Week from", "2026-09-28");
     assert.match(await tile(page, "the week before").innerText(), /No clear change/);
     return `${found}; % more than last year ${yearly}; the week before ${holds(await headline(), ...await trueVisits(demo, "2026-09-28"))}`;
@@ -182,11 +192,31 @@ export const questions = {
     await press(page, /Open in the explorer.*How did the week go/);
     await page.getByLabel(/^Places or websites/).fill(`${PLACE} + LU4`);
     await press(page, "Show");
+    await showChoices(demo);
+    await page.getByText("Filter, sort, or show as a map").click();
     await choose(page, "Sort", "largest");
-    assert.match(await page.locator("#view tbody th").first().innerText(), /Wednesday/);
+    assert.match(await page.locator("#view tbody th").first().textContent(), /Wednesday/);
     await demo.check("explorer");
     const days = [PLACE, "LU4"].flatMap(present_in => demo.truth("footfall", "district_day", "rows", { present_in }));
     return `visits ${demo.holds(await demo.figure(tile(page, "in all")), sum(days.filter(day => day.labels.day >= "2026-10-05")))}`;
+  },
+
+  // How is my place doing, at a glance, and is Wednesday afternoon busier than those around it?
+  async T7(demo) {
+    const page = await openOverview(demo);
+    await demo.check("overview");
+    const height = await page.evaluate(() => document.documentElement.scrollHeight);
+    assert(demo.width < 1280 || height <= 2 * 800, `${height} pixels`);
+    await demo.picture("place", page.locator(".heading"), page.locator(".glance").nth(1));
+    await press(page, /Open in the explorer.*When is it busy/);
+    await page.getByText("Compare two figures or groups").click();
+    for (const name of ["A: Wednesday", "B: Tuesday", "B: Thursday", "A: 16:00–20:00"]) await page.getByLabel(name).check();
+    await press(page, /^Compare$/);
+    await demo.check("difference");
+    const on = day_of_week => sum(demo.truth("footfall_week", "district_day_of_week_daypart", "average_day", { present_in: PLACE, day_of_week, daypart: "16-20" }));
+    const [first, second, change] = await page.locator(".differences td").all();
+    if (/Not published/.test(await first.innerText() + await second.innerText())) return { found: "", lacks: "a hidden afternoon" };
+    return `${height} pixels; % more ${demo.holds(await demo.figure(change), 100 * (2 * on(3) / (on(2) + on(4)) - 1))}`;
   },
 
   // Which of three sites has most footfall in trading hours, on weekdays and at weekends?

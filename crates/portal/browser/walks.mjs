@@ -84,10 +84,10 @@ await step("Buyer: how many at 18:00, against last month, from where, in two cli
   await press(bea, "Search");
   await audit(bea, "places");
   await press(bea, /Leeds/, "main .results");
+  await audit(bea, "overview");
+  await press(bea, "Everybody here");
   const [now, then] = [month, before].map(it => instance.published(it, "LS1", 18));
-  await says(bea, "LS1, Leeds", "Likely range", "Where do they live?");
-  await bea.getByText("Whole files, citation and licence").click();
-  await says(bea, "Open Government Licence", "How it was made safe");
+  await says(bea, "LS1, Leeds", "Likely range", "Where do they live?", "Open Government Licence");
   await showsAverage(bea.locator(".big"), now);
   const [least, most] = (await bea.locator(".tile dd").first().innerText()).replaceAll("−", "-").match(/(\S+) to (\S+)/).slice(1).map(Number);
   const change = 100 * (now.average_day / then.average_day - 1);
@@ -97,25 +97,30 @@ await step("Buyer: how many at 18:00, against last month, from where, in two cli
   await audit(bea, "place");
 });
 
-await step("Buyer: slider, map, table, downloads and the twin's sample", async () => {
+await step("Buyer: slider, map and table", async () => {
   await bea.getByRole("slider").press("ArrowLeft");
   await bea.getByRole("heading", { name: "How many at 17:00?" }).waitFor();
   await showsAverage(bea.locator(".big"), instance.published(month, "LS1", 17));
   await Promise.all([bea.waitForEvent("load"), bea.locator("#hours .chart a rect").nth(17).click()]);
   assert.equal((await download(bea, /Download the table.*When are they here/)).buffer.toString().trim().split("\n").length, 1 + 48);
-  await bea.getByText("Whole files, citation and licence").click();
-  zip = await download(bea, "The whole release");
-  const own = fs.readFileSync(path.join(instance.data, "releases", zip.name.replace(".zip", ""), "data.csv"));
-  assert((await download(bea, "All tables (CSV)")).buffer.equals(own));
   await Promise.all([bea.waitForEvent("load"), bea.locator('.map [data-code="LS2"]').click()]);
   await says(bea, "LS2, Leeds", "How many at 17:00?");
-  await press(bea, "Releases", "nav");
-  await audit(bea, "products");
-  await press(bea, "Active phones", "main");
-  await audit(bea, "product");
-  await press(bea, "Sample data", "nav");
-  await audit(bea, "twin");
-  assert.match((await download(bea, /rows of people.csv/)).buffer.toString(), /^synthetic,/);
+});
+
+await step("Analyst: a release's files, its tables and the twin's sample", async () => {
+  const analyst = await signIn(await arrive(), "ada");
+  await analyst.goto("/place?code=LS1&view=everybody");
+  await analyst.getByText("Whole files, citation and licence").click();
+  zip = await download(analyst, "The whole release");
+  const own = fs.readFileSync(path.join(instance.data, "releases", zip.name.replace(".zip", ""), "data.csv"));
+  assert((await download(analyst, "All tables (CSV)")).buffer.equals(own));
+  await press(analyst, "Releases", "nav");
+  await audit(analyst, "products");
+  await press(analyst, "Active phones", "main");
+  await audit(analyst, "product");
+  await press(analyst, "Sample data", "nav");
+  await audit(analyst, "twin");
+  assert.match((await download(analyst, /rows of people.csv/)).buffer.toString(), /^synthetic,/);
 });
 
 await step("Buyer: with the keyboard alone", async () => {

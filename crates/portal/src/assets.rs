@@ -33,6 +33,7 @@ const FILES: [(&str, &str, Content); 13] = [
             pages::report::PALETTE,
             shared::STYLE,
             include_str!("../assets/portal.css"),
+            include_str!("../assets/place.css"),
             include_str!("../assets/search.css"),
             include_str!("../assets/explore.css"),
             include_str!("../assets/governance.css"),

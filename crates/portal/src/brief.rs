@@ -1,6 +1,6 @@
 //! A brief: a page that answers questions about a place, a website or flows.
 //!
-//! Each [`Panel`] is a [`View`] of the estimator: the explorer's own, or one of a page's presets. This file adds what all
+//! Each [`Panel`] is a [`View`] of the estimator, for a query of the explorer or a page's stored one. This file adds what all
 //! briefs have: each caveat once, the sources, and their files, at the page's address with `csv`, `workbook`, `slides` or `pdf`;
 //! `annex` gives its method.
 
@@ -12,8 +12,10 @@ mod panel;
 mod pdf;
 mod pivot;
 mod preset;
+pub mod query;
 mod shelf;
 mod slides;
+pub mod tables;
 mod view;
 mod workbook;
 
@@ -30,7 +32,9 @@ pub use self::coming::Coming;
 use self::document::Document;
 pub use self::panel::{Form, Label, Panel, Series, is_end};
 pub use self::pivot::{DRAWN, Pivot};
-pub use self::shelf::{Anchor, Cut, Question, Shelf, Subject, origin};
+pub use self::preset::Preset;
+pub use self::shelf::{Anchor, Shelf, Subject, origin};
+pub use self::tables::Tables;
 pub use self::view::{Entry, Line, View};
 use crate::page::{Answer, CSV, Page, Refusal, attachment};
 use crate::pages::resale::brand;
@@ -204,6 +208,8 @@ impl Brief {
         let sources = releases
             .iter()
             .map(|it| json!({ "product": it.product, "month": it.period, "id": it.id, "days": shown::days(it) }));
+        // What the page chose by itself, and its files must be told.
+        let implied = self.values["implied"].as_str().unwrap_or_default();
         let page = json!({
             "month": month, "asked": shelf.month, "months": months.iter().rev().collect::<Vec<_>>(),
             "whom": first.and_then(|it| it.whom), "notes": self.notes(&releases),
@@ -214,7 +220,7 @@ impl Brief {
             "measures": self.all().map(|panel| panel.defined_by).filter(|name| !name.is_empty()).collect::<BTreeSet<_>>(),
             "is_authority": source.partner.authority.is_some(),
             "shows_releases": visit.login.as_ref().is_some_and(|login| login.user.role != access::Role::Buyer),
-            "csv": format!("{}{}csv=", visit.address, if visit.address.contains('?') { '&' } else { '?' }),
+            "csv": format!("{}{}{implied}csv=", visit.address, if visit.address.contains('?') { '&' } else { '?' }),
         });
         let (Self { template, figures, panels, .. }, mut values) = (self, self.values.clone());
         (values["page"], values["numbers"], values["panels"]) =

@@ -51,6 +51,9 @@ pub struct Cell {
     /// The ids of the releases that it was read from; none if they are those of its series.
     #[serde(skip)]
     pub releases: Vec<String>,
+    /// The position of its line in its view.
+    #[serde(skip)]
+    pub line: Option<usize>,
     /// As in `data.csv`.
     pub status: String,
     /// The place error, as a share.

@@ -54,6 +54,16 @@ impl crate::model::Dimension {
     pub const LENGTH_OF_STAY: Option<Self> =
         cfg_select! { feature = "additions" => Some(Self::LengthOfStay), _ => None };
 
+    /// The same for the day of the week.
+    pub const DAY_OF_WEEK: Option<Self> =
+        cfg_select! { feature = "additions" => Some(Self::DayOfWeek), _ => None };
+
+    /// Whether it is the day of the week.
+    #[must_use]
+    pub const fn is_day_of_week(self) -> bool {
+        cfg_select! { feature = "additions" => matches!(self, Self::DayOfWeek), _ => false }
+    }
+
     /// Whatever has an audience: a site, or a group of them.
     pub const AUDIENCES: &[Self] = &[
         Self::Site,

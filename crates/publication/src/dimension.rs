@@ -7,6 +7,8 @@ pub mod bands;
 mod code_list;
 mod codes;
 pub mod dayparts;
+#[doc(hidden)]
+pub mod days_of_week;
 pub mod lists;
 mod web;
 mod zones;

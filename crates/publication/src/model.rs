@@ -79,7 +79,11 @@ declare! {
         Hour = 9, "hour", of(Field::Hour, Values::Numbers(0, 24)).fine().hashed();
         /// Part of the local day.
         Daypart = 32, "daypart", of(Field::Hour, Values::Bands(b::DAYPARTS)).fine();
+                /// Day of the week, from 1 for Monday to 7 for Sunday; a public holiday counts on its own day.
+        #[cfg(feature = "additions")]
+        DayOfWeek = 53, "day_of_week", of(Field::Day, Values::Given).fine();
         /// Weekday, or weekend and public holidays.
+
         DayType = 10, "day_type", of(Field::Weekend, Values::Words(&DAY_TYPES)).hashed();
         /// What a person was on one occasion in an own zone: resident, worker, visitor or passer-through.
         ZoneSegment = 31, "zone_segment", of(Field::Of(D::Segment), Values::Words(&SEGMENTS));
@@ -233,7 +237,7 @@ declare! {
                 DAY_TYPE, DAYPART,
             ] });
         /// One row for each stay of 15 minutes or more in a district, cut at midnight.
-        Stay = 3, "stay", view(Reads::Stays, STAYS, &[Bin(D::HomeDistance)]).in_sql(
+        Stay = 3, "stay", view(Reads::Stays, STAYS, &[Bin(D::HomeDistance), #[cfg(feature = "additions")] Bin(D::DayOfWeek)]).in_sql(
             "one row per stay in a district, from the inferred arrival to the inferred departure; a stay ends after 30 minutes elsewhere, and at midnight",
             &const { [
                 PERSON, AREA, LAD, DAY, DAY_TYPE, DAYPART, ARRIVAL,
@@ -280,7 +284,7 @@ declare! {
                 ("trips_a_day_at_least", Bin(D::TripsADay), "rounded mean, with an estimate of the trips that left no trace, and so no lower bound:"),
             ] });
         /// One row for each time that a person was seen in an own zone, staying or passing, cut at midnight.
-        ZonePresence = 10, "zone_presence", view(Reads::Stays, STAYS, &[]).in_sql(
+        ZonePresence = 10, "zone_presence", view(Reads::Stays, STAYS, &[#[cfg(feature = "additions")] Bin(D::DayOfWeek)]).in_sql(
             "one row for each time that a person was seen in an own zone, staying or passing; it ends after 30 minutes without the person, and at midnight",
             &const { [
                 PERSON,

@@ -131,6 +131,8 @@ pub const DECLARED: &[(&str, Properties)] = &[
     ("web_cross_visit", OF_VISITS),
     ("tourism", OF_JOURNEYS),
     ("displacement", PLAIN),
+    ("footfall_week", OF_FOOTFALL),
+    ("zone_footfall_week", OF_FOOTFALL),
 ];
 
 impl Properties {
@@ -176,7 +178,13 @@ mod tests {
     fn a_property_follows_from_a_declaration_and_not_from_the_words_of_a_name() {
         assert_eq!(
             having(Properties::counts_non_residents),
-            ["footfall", "footfall_profiles", "zone_footfall"]
+            [
+                "footfall",
+                "footfall_profiles",
+                "zone_footfall",
+                "footfall_week",
+                "zone_footfall_week"
+            ]
         );
         for undeclared in ["question", "cobweb", "footfall_2", ""] {
             assert_eq!(Properties::of(undeclared), PLAIN, "{undeclared}");

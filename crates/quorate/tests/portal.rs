@@ -73,8 +73,10 @@ fn pages_show_the_population_where_a_release_has_it_and_never_against_customers(
     });
     let (of_adults, of_customers) =
         ("estimate the whole adult population", "count adult customers");
-    let [place, product] =
-        ["/place?code=HS1", "/products/present_population?table=district_hour_day_type"];
+    let [place, product] = [
+        "/place?code=HS1&view=everybody",
+        "/products/present_population?table=district_hour_day_type",
+    ];
     for path in [place, product] {
         let page = bea.get(path).body;
         let measured = format!("soft\">{value} <span class=\"hint\">{lo} to {hi}<");
@@ -221,13 +223,13 @@ fn a_page_shows_the_numbers_of_the_release_file(served: &Served) {
     assert!(4 * (shown - now).abs() <= high - low, "{shown} for {now}");
     let rise = 100 * (now - before) / before;
     assert!((rise..=rise + 1).any(|it| page.contains(&format!("<b>{it} % more<"))), "{page}");
-    assert!(page.contains("Your releases do not answer: Where do they live?"));
+    let details = bea.get("/place?code=HS1&view=everybody").body;
+    assert!(details.contains("Your releases do not answer: Where do they live?"));
     assert!(page.contains("active phones on an average weekday") && !page.contains("People on an"));
     let mut tom = served.signed_in("tom");
-    for (month, source) in [("2026-10", "Present population"), ("2026-11", "Active phones")] {
-        let page = tom.get(&format!("/place?code=HS1&month={month}")).body;
-        assert!(page.contains(&format!(" {source} (")), "{month}");
-    }
+    // The present population hides all its cells, and gives way to the figure that exists.
+    let page = tom.get("/place?code=HS1&month=2026-10").body;
+    assert!(page.contains(" Active phones (October 2026)") && page.contains("Likely range"));
     for (query, said) in [
         ("hour=3", "Not published"),
         ("day_type=weekend", "Not measured"),

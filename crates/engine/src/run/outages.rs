@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use jiff::Timestamp;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
-use publication::dimension::{DAY_TYPES, Dimension, dayparts};
+use publication::dimension::{DAY_TYPES, Dimension, Field, dayparts, days_of_week};
 use publication::grid::Grid;
 use publication::{ALL, ANY, OTHER, Outages, Partition, Sheet, View, Word, Words};
 use reference::{Atlas, Level, MastSites};
@@ -241,6 +241,7 @@ impl<'own> Lost<'own> {
             Dimension::Day => day.to_string() == label,
             Dimension::DayType => DAY_TYPES[usize::from(self.snapshot.is_free(day))] == label,
             Dimension::Daypart => dayparts::holds(label, hour),
+            _ if key.is_day_of_week() => days_of_week::label_of(day) == label,
             _ => label.parse() == Ok(hour),
         };
         let filters = plan.filters.iter().filter(|it| is_time(it.dimension));
@@ -277,7 +278,7 @@ fn is_place(key: Dimension) -> bool {
 }
 
 const fn is_time(key: Dimension) -> bool {
-    matches!(key, Dimension::Day | Dimension::DayType | Dimension::Daypart | Dimension::Hour)
+    matches!(key.field(), Field::Day | Field::Weekend | Field::Hour)
 }
 
 /// The labels of a key that a question takes together.

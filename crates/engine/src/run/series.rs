@@ -7,7 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use error::Code;
-use publication::dimension::Dimension;
+use publication::dimension::{Dimension, Field};
 use publication::grid::Grid;
 use publication::{ALL, Manifest, OTHER, Publication, Word};
 
@@ -53,7 +53,7 @@ fn changed(now: &BTreeMap<String, String>, earlier: &Manifest) -> Vec<Dimension>
     let differs = |it: &Dimension| {
         let before = earlier.codes_hash.get(it.name());
         // Each month has days of its own; zones are added, and a measured one never changes.
-        let before = before.filter(|_| *it != Dimension::Day && !it.is_zone());
+        let before = before.filter(|_| it.field() != Field::Day && !it.is_zone());
         now.get(it.name()).zip(before).is_some_and(|(now, before)| now != before)
     };
     publication::dimension::ALL.into_iter().filter(differs).collect()

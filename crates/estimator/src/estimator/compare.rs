@@ -16,6 +16,7 @@ use publication::dimension::Dimension;
 
 pub(super) use self::basis::CommonBasis;
 use super::Estimator;
+use crate::calendar::divides_days;
 use crate::estimate::{Answer, Break, Change, Comparison, Estimate, Figure};
 use crate::measure::Unit;
 use crate::quantity::{Quantity, Source};
@@ -155,10 +156,7 @@ impl<'published> Estimator<'published> {
             let mut layouts = self.choose(&earlier, None)?;
             if layouts.is_empty() {
                 // Kinds of day may come from dates.
-                layouts = self.choose(
-                    &earlier.without(|key| key == Dimension::DayType).by(Dimension::Day),
-                    None,
-                )?;
+                layouts = self.choose(&earlier.without(divides_days).by(Dimension::Day), None)?;
             }
             return layouts
                 .first()
@@ -217,23 +215,63 @@ impl<'published> Estimator<'published> {
             Err(obstacle) => return Ok(Err(obstacle)),
         };
         self.allow_for_crowds_next_door(now, other, answer, &mut pairs)?;
-        let chosen = &self.model.chosen;
         #[expect(clippy::iter_over_hash_type, reason = "each is changed by itself")]
-        for Pair { before, now, .. } in pairs.values_mut() {
-            for side in [&mut *before, &mut *now] {
-                *side = side.clone().with_noise_times(chosen.picked_change);
-            }
+        for pair in pairs.values_mut() {
+            self.allow_for_picking(pair);
             // Residents come from the customer file, which sees everybody alike.
             if first.days().is_some() {
-                let of_size = chosen.size_of_change * (now.value() / before.value()).ln().abs();
-                *now = now
-                    .clone()
-                    .with_factor_error(Source::named("drift"), chosen.drift)
-                    .with_factor_error(Source::named("size of change"), of_size);
+                self.allow_for_drift(pair);
             }
         }
         Ok(Ok(pairs))
     }
+
+    /// How one estimate differs from another, such as two cells of one answer or the means of two groups of them.
+    ///
+    /// What both have in common cancels. `is_over_time` says whether they are of different days or hours.
+    #[must_use]
+    pub fn difference(
+        &self,
+        first: &Estimate,
+        second: &Estimate,
+        is_over_time: bool,
+    ) -> Comparison {
+        let both = whole(first).zip(whole(second)).filter(|(_, second)| second.value() > 0.0);
+        let Some((now, before)) = both else { return Comparison::Break(Break::OneHidden) };
+        let mut pair = Pair { before, now, days: None, is_whole: true };
+        self.allow_for_picking(&mut pair);
+        if is_over_time {
+            self.allow_for_drift(&mut pair);
+        }
+        let change = Change::new(pair.now.value(), &pair, first.unit);
+        if change.says_nothing() {
+            Comparison::Break(Break::TooUncertain)
+        } else {
+            Comparison::Change(change)
+        }
+    }
+
+    /// Readers look at the differences that stand out, which noise has more often helped.
+    fn allow_for_picking(&self, Pair { before, now, .. }: &mut Pair) {
+        for side in [before, now] {
+            *side = side.clone().with_noise_times(self.model.chosen.picked_change);
+        }
+    }
+
+    /// Phones are not seen alike at all times, and a large change is not measured in its full size.
+    fn allow_for_drift(&self, Pair { before, now, .. }: &mut Pair) {
+        let chosen = &self.model.chosen;
+        let of_size = chosen.size_of_change * (now.value() / before.value()).ln().abs();
+        *now = now
+            .clone()
+            .with_factor_error(Source::named("drift"), chosen.drift)
+            .with_factor_error(Source::named("size of change"), of_size);
+    }
+}
+
+/// Its quantity, if it is published and lacks no parts.
+fn whole(estimate: &Estimate) -> Option<Quantity> {
+    estimate.published().filter(|_| !estimate.lacks_parts).cloned()
 }
 
 /// The estimates that are whole on both sides; `relabel` gives one of the other side the labels of its partner.
@@ -242,8 +280,6 @@ fn paired(
     before: &Answer<'_>,
     relabel: impl Fn(&[String]) -> Vec<String>,
 ) -> Pairs {
-    let whole =
-        |estimate: &Estimate| estimate.published().filter(|_| !estimate.lacks_parts).cloned();
     let earlier: HashMap<Vec<String>, &Estimate> =
         before.estimates.iter().map(|estimate| (relabel(&estimate.labels), estimate)).collect();
     let pair = |estimate: &Estimate| {

@@ -11,7 +11,7 @@ use super::all_partners::AllPartners;
 use super::visitors::Division;
 use super::{Estimator, Layout};
 use crate::calendar::measured_days;
-use crate::estimate::{Answer, Estimate, State, Support, mean};
+use crate::estimate::{Answer, Estimate, State, Support};
 use crate::float;
 use crate::measure::{OverDays, Unit, VISITORS};
 use crate::model::{Origin, is_place};
@@ -366,8 +366,11 @@ fn add_up(
         .flat_map(|day| parts.iter().filter_map(move |part| part.labels.get(day)))
         .collect();
     let parts_a_day = float(parts.len()) / float(days.len().max(1));
-    let mut sum =
-        if is_mean { mean(labels, parts).times(parts_a_day) } else { Estimate::sum(labels, parts) };
+    let mut sum = if is_mean {
+        Estimate::mean(labels, parts).times(parts_a_day)
+    } else {
+        Estimate::sum(labels, parts)
+    };
     sum.lacks_parts |= lacks_label || lacks_pairs;
     sum
 }

@@ -4,10 +4,10 @@ use std::collections::HashMap;
 
 use error::Result;
 use jiff::civil::Date;
-use publication::dimension::{DAY_TYPES, Dimension};
+use publication::dimension::{DAY_TYPES, Dimension, days_of_week};
 
 use super::{Estimator, Layout};
-use crate::calendar::measured_days;
+use crate::calendar::{divides_days, measured_days};
 use crate::estimate::{Answer, Estimate, State};
 use crate::measure::OverDays;
 use crate::request::{Request, When};
@@ -66,23 +66,25 @@ impl<'published> Estimator<'published> {
         Ok(dates_of.into_iter().map(|(labels, dates)| Estimate::sum(labels, dates)).collect())
     }
 
-    /// The means of working days and of free days from a table by date, for a measure without one by the kind of day.
+    /// The means of working days and free days, or of each day of the week, from a table by date.
     fn means_by_kind_of_day(&self, request: &Request) -> Result<Option<Answer<'published>>> {
-        let wanted = request.labels_of(Dimension::DayType);
-        let position = request.by.iter().position(|key| *key == Dimension::DayType);
-        if request.measure.counted().over_days != OverDays::Mean
-            || wanted.is_none() && position.is_none()
-        {
+        let is_mean = request.measure.counted().over_days == OverDays::Mean;
+        let Some(kind) = request.keys().find(|key| is_mean && divides_days(*key)) else {
             return Ok(None);
-        }
-        let of_dates = request.without(|key| key == Dimension::DayType);
+        };
+        let wanted = request.labels_of(kind);
+        let position = request.by.iter().position(|key| *key == kind);
+        let of_dates = request.without(|key| key == kind);
         let mut days =
             match (&request.when, self.choose(&of_dates.clone().by(Dimension::Day), None)?.first())
             {
                 (When::Days(days), _) => days.clone(),
                 (_, dated) => dated.map(|layout| measured_days(layout.release)).unwrap_or_default(),
             };
-        let kind_of = |day: &Date| DAY_TYPES[usize::from(self.published.calendar().is_free(*day))];
+        let kind_of = |day: &Date| match kind {
+            Dimension::DayType => DAY_TYPES[usize::from(self.published.calendar().is_free(*day))],
+            _ => days_of_week::label_of(*day),
+        };
         days.retain(|day| {
             wanted.is_none_or(|wanted| wanted.iter().any(|kind| kind == kind_of(day)))
         });
@@ -95,7 +97,7 @@ impl<'published> Estimator<'published> {
                 continue;
             };
             if let Some(position) = position {
-                means.by.insert(position, Dimension::DayType);
+                means.by.insert(position, kind);
                 means
                     .estimates
                     .iter_mut()

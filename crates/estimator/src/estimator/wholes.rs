@@ -14,6 +14,7 @@ use publication::dimension::Dimension;
 use publication::legacy::is_legacy;
 
 use super::{Estimator, Layout};
+use crate::calendar::divides_days;
 use crate::correction::Correction;
 use crate::estimate::{Answer, Estimate};
 use crate::measure::{OverDays, PRESENT, RESIDENTS, Unit};
@@ -225,7 +226,7 @@ fn bounds_of(request: &Request, month: Period) -> Vec<Bound> {
     }
     // The people of one instant or of one kind of day are no part of an average.
     let is_average_over = |key: Dimension| {
-        counted.over_days == OverDays::Mean && key == Dimension::DayType
+        counted.over_days == OverDays::Mean && divides_days(key)
             || *measure == PRESENT && matches!(key, Dimension::Hour | Dimension::Daypart)
     };
     for dropped in request.keys().filter(|key| *key != Dimension::Day && !is_average_over(*key)) {

@@ -3,9 +3,9 @@
 //! The error has parts, and each part has a source that says which other cells share it. So what two days of one place
 //! have in common cancels in their change, and what two places have in common cancels in their ranks.
 
-use jiff::civil::Date;
+use jiff::civil::{Date, Weekday};
 use publication::Measure;
-use publication::dimension::Dimension;
+use publication::dimension::{Dimension, Field};
 use publication::uncertainty::{Part, ReleaseErrors, Traits, is_band, noise_deviations};
 
 use super::{Origin, is_place};
@@ -27,6 +27,16 @@ impl Origin<'_> {
         errors.traits(Measure::named(self.column), customers, &|key| self.label(cell, key))
     }
 
+    fn weekday(&self, cell: &Cell) -> Option<Weekday> {
+        match self.label(cell, Dimension::Day) {
+            Some(date) => date.parse().ok().map(Date::weekday),
+            None => Weekday::from_monday_one_offset(
+                self.label(cell, Dimension::DAY_OF_WEEK?)?.parse().ok()?,
+            )
+            .ok(),
+        }
+    }
+
     /// That of one part of a cell's error, within the `method` of its family.
     fn source_of_part(&self, method: Source, part: Part, cell: &Cell) -> Source {
         match part {
@@ -38,11 +48,11 @@ impl Origin<'_> {
                 is_band(key) || matches!(key, Dimension::Hour | Dimension::Daypart)
             }),
             Part::Cell => {
-                let day = self.label(cell, Dimension::Day).and_then(|day| day.parse::<Date>().ok());
-                let kind = day
-                    .map(|day| self.release.facts().week().unwrap_or_default().kind(day.weekday()));
+                // Like days of the week share it, whether a cell is of one date or of all Mondays.
+                let week = self.release.facts().week().unwrap_or_default();
+                let kind = self.weekday(cell).map(|weekday| week.kind(weekday));
                 let of_kind = method.of(&format!("{kind:?}"));
-                self.source(of_kind, cell, |key| key != Dimension::Day && !is_group(key))
+                self.source(of_kind, cell, |key| key.field() != Field::Day && !is_group(key))
             }
             Part::Date => self.source(method.of("date").of(&self.release.period), cell, |_| true),
         }

@@ -256,6 +256,7 @@ fn key_column(key: Dimension) -> Column {
     match key {
         Dimension::Hour => whole("hour", content, "the local hour, 0 to 23"),
         Dimension::DayType => text(key.name(), content, "weekday, or weekend with public holidays"),
+        _ if key.is_day_of_week() => whole(key.name(), content, "1 for Monday to 7 for Sunday"),
         Dimension::Daypart => text(key.name(), content, "a part of the day, such as 06-10"),
         Dimension::Purpose => text(key.name(), content, "home_work, home_other or other"),
         _ => text(key.name(), content, "that of the customer record"),

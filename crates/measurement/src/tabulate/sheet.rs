@@ -234,7 +234,7 @@ fn sum(
     // An average day is taken over the days that were loaded.
     let own =
         marginal.sums.get(which).filter(|it| it.days.is_some() && measure == Measure::AverageDay);
-    let days = own.map_or(1, |it| it.cap_on(plan.kind_of_day(family, marginal, cell)));
+    let days = own.map_or(1, |sum| plan.days_averaged(family, marginal, sum, cell));
     let days = i64::try_from(days).ok()?.max(1);
     let (value, lo, hi) = ((value + days / 2) / days, lo / days, (hi + days - 1) / days);
     // Each of the people has a stay, a trip or a journey, but may have made it in the other direction.

@@ -1,7 +1,7 @@
 //! The cell of a typical person in a month that is yet to come, from the operator's size and the lengths of the public lists.
 
 use publication::View;
-use publication::dimension::{Dimension, Role};
+use publication::dimension::{Dimension, Field, Role};
 
 use super::cell::{Cell, Leg};
 use super::habits::{HOURS_AWAY, PLACES_WITH_JOBS, Share};
@@ -43,7 +43,7 @@ pub fn people(view: View, has_residents: bool, customers: f64, splits: &[Split])
     for Split { dimension, values } in splits.iter().filter(|split| !is_place(split)) {
         let share = Share::all(1.0 / values);
         match dimension {
-            Dimension::Day | Dimension::DayType => cell.days /= values,
+            _ if matches!(dimension.field(), Field::Day | Field::Weekend) => cell.days /= values,
             // Footfall has a visitor in each hour of a stay.
             Dimension::Hour if !has_residents => {
                 cell.rows = cell.rows.times(Share::all(HOURS_AWAY / values));

@@ -16,12 +16,14 @@ pub(super) fn limited(mut plan: PrivatePlan, days: [u32; 2]) -> PrivatePlan {
     let (of_non_residents, dayparts) =
         (plan.properties().counts_non_residents(), plan.codes.dayparts());
     let [weekdays, free_days] = days.map(u64::from);
-    let loaded = weekdays + free_days;
+    let (loaded, by_day_of_week) = (weekdays + free_days, plan.codes.days_by_day_of_week());
     for family in &mut plan.families {
         let is_by = |dimension| family.rows.contains(&dimension);
         let hours = u64::try_from(snapshot_hours_in(&family.rows, &dayparts).len()).unwrap_or(24);
         let squares = if is_by(Dimension::DayType) {
             weekdays.pow(2) + free_days.pow(2)
+        } else if family.rows.iter().any(|key| key.is_day_of_week()) {
+            by_day_of_week.iter().map(|days| u64::from(*days).pow(2)).sum()
         } else {
             loaded.pow(2)
         };

@@ -208,6 +208,7 @@ impl ProductPolicy {
             shared_codes(land, if self.product.is_series() { &none } else { sites }, coverage);
         let is_dated = self.families.iter().any(|it| it.rows.contains(&Dimension::Day));
         let codes = if is_dated { codes.with_days(period) } else { codes };
+        let codes = codes.with_days_of_week(period, |_| true);
         let codes = if self.product.view.has_domestic_journeys() {
             // Visitors come from afar. Without this label, those from beyond the coverage would be in no table.
             let homes = self.families.iter().flat_map(|family| &family.marginals);

@@ -51,3 +51,32 @@ pub const ZONE_FOOTFALL: Product = Product {
     template: include_str!("../../templates/policy/zone_footfall.toml"),
     catalogue: include_str!("../../templates/catalogue/zone_footfall.toml"),
 };
+
+publication::without_additions! {
+    /// The products by the day of the week.
+    pub const ADDED: &[Product] = &[];
+}
+
+publication::with_additions! {
+    use publication::dimension::Dimension::DayOfWeek;
+
+    /// The products by the day of the week. They stand apart, so that a program without that dimension can read all others.
+    pub const ADDED: &[Product] = &[
+        Product {
+            name: "footfall_week",
+            summary: "non-residents of each district by the day of the week and the part of the day",
+            view: View::Stay,
+            rows: &[&[PresentIn, DayOfWeek, Daypart], &[PresentLad, DayOfWeek, Daypart]],
+            template: include_str!("../../templates/policy/footfall_week.toml"),
+            catalogue: include_str!("../../templates/catalogue/footfall_week.toml"),
+        },
+        Product {
+            name: "zone_footfall_week",
+            summary: "non-residents of each own zone by the day of the week and the part of the day",
+            view: View::ZonePresence,
+            rows: &[&[Zone, DayOfWeek, Daypart]],
+            template: include_str!("../../templates/policy/zone_footfall_week.toml"),
+            catalogue: include_str!("../../templates/catalogue/zone_footfall_week.toml"),
+        },
+    ];
+}

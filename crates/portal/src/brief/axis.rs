@@ -43,11 +43,17 @@ impl Axis {
     pub const DERIVED: [Self; 5] =
         [Self::Weekday, Self::PartOfWeek, Self::Week, Self::Month, Self::Hours];
 
+    /// That of a key which only some builds have.
+    pub const fn of_added(key: Option<Dimension>) -> Option<Self> {
+        if let Some(key) = key { Some(Self::Key(key)) } else { None }
+    }
+
     /// Its name in addresses and texts.
     pub fn name(self) -> &'static str {
         match self {
-            Self::Key(key) => key.name(),
-            Self::Weekday => "weekday",
+            Self::Key(key) if !key.is_day_of_week() => key.name(),
+            // Tables by date give it too, and readers need not know which one did.
+            Self::Key(_) | Self::Weekday => "weekday",
             Self::PartOfWeek => "part_of_week",
             Self::Week => "week",
             Self::Month => "month",
@@ -59,7 +65,17 @@ impl Axis {
         Self::DERIVED
             .into_iter()
             .find(|axis| axis.name() == name)
-            .or_else(|| Dimension::named(name).map(Self::Key))
+            .or_else(|| Dimension::named(name).map(|key| Self::Key(key).plain()))
+    }
+
+    /// The same as a query names it, before a table is chosen.
+    pub fn plain(self) -> Self {
+        if self.key().is_some_and(Dimension::is_day_of_week) { Self::Weekday } else { self }
+    }
+
+    /// Whether it runs over all labels of a key, to which a query can then not be confined.
+    pub fn spans(self, key: Dimension) -> bool {
+        self.needs().contains(&key) || self == Self::Weekday && key.is_day_of_week()
     }
 
     /// Its column in files.
@@ -83,7 +99,7 @@ impl Axis {
 
     /// Whether its labels follow each other in time.
     pub fn is_of_time(self) -> bool {
-        matches!(self, Self::Weekday | Self::Week | Self::Month)
+        matches!(self.plain(), Self::Weekday | Self::Week | Self::Month)
             || self.key().is_some_and(crate::pages::shown::is_series)
     }
 

@@ -75,7 +75,8 @@ impl Document {
             document.add(mark, unescaped(text));
         }
         for (section, panel) in document.sections.iter_mut().zip(panels) {
-            section.is_of_time = matches!(panel.form, Form::Lines | Form::Columns);
+            section.is_of_time = matches!(panel.form, Form::Lines | Form::Columns)
+                || panel.form == Form::Matrix && panel.level.is_null();
             section.map =
                 panel.shown_map.as_ref().and_then(|map| map.drawing(&visit.portal.gazetteer));
             for (position, row) in section.rows.iter_mut().enumerate() {

@@ -4,11 +4,11 @@ use std::cmp::Ordering;
 use std::sync::Arc;
 
 use error::{Code, Error, Result};
-use estimator::{Estimate, far_end_of};
+use estimator::{Estimate, far_end_of, finding};
 use publication::dimension::{self, Dimension};
 use reference::for_sheet;
 use serde::Serialize;
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::cells::Cell;
 use crate::gazetteer::Gazetteer;
@@ -28,6 +28,7 @@ pub enum Form {
     /// Bars of the published rows, the largest first.
     Ranked,
     Map,
+    /// A table whose cells are shaded by their size.
     Matrix,
     Table,
 }
@@ -153,6 +154,20 @@ impl Panel {
         order
             .sort_by(|one, other| size(*other).partial_cmp(&size(*one)).unwrap_or(Ordering::Equal));
         self.arrange(&order);
+    }
+
+    pub fn has_figure(&self) -> bool {
+        self.series.iter().flat_map(|series| &series.cells).any(|cell| cell.value.is_some())
+    }
+
+    /// For a grid: notes its highest cell, if that is clearly ahead of all others.
+    pub fn note_highest_cell(&mut self) {
+        let cells: Vec<Estimate> =
+            self.series.iter().flat_map(|series| series.estimates.clone()).collect();
+        if let Some(peak) = finding::peak(&cells).filter(|peak| peak.contenders.len() == 1) {
+            let rows = self.rows.len();
+            self.series[peak.top / rows].peak = json!({ "top": peak.top % rows, "is_clear": true });
+        }
     }
 
     pub fn show_map(&mut self, map: Map, gazetteer: &Gazetteer) {

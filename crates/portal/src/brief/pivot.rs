@@ -133,7 +133,8 @@ impl<'page> View<'page> {
                     )
                 };
                 let estimate = entry.map_or_else(absent, |entry| entry.estimate.clone());
-                let mut cell = Cell { code: label.code.clone(), ..Cell::of(&estimate) };
+                let line = entry.map(|entry| entry.line);
+                let mut cell = Cell { code: label.code.clone(), line, ..Cell::of(&estimate) };
                 cell.add_index(
                     entry.and_then(|entry| entry.index.as_ref()).filter(|_| cell.value.is_some()),
                 );

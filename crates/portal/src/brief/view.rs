@@ -1,17 +1,17 @@
-//! A view: one measure of some subjects, broken down. The explorer makes one from an address, and a page's presets make
-//! theirs from what is published. Both are estimated here, and laid out by `pivot`.
+//! A view: one measure of some subjects, broken down. `tables` makes its lines from a query. They are estimated here, and
+//! laid out by `pivot`.
 
 use std::collections::HashMap;
 use std::sync::Arc;
 
 use error::Result;
-use estimator::{Break, Comparison, Estimate, Form, Request, When};
+use estimator::{Break, Comparison, Estimate, Filter, Form, Request, When};
 use publication::Manifest;
 use publication::dimension::Dimension;
 
 use super::axis::Axis;
 use super::panel::{Label, Series};
-use super::shelf::{Cut, Shelf};
+use super::shelf::Shelf;
 
 /// What an entry takes, with the cell and the row that a panel makes of it.
 const ENTRY_BYTES: usize = 2_000;
@@ -73,15 +73,14 @@ impl Line {
         }
     }
 
-    /// Of the cut that a preset found for the subject at this position.
-    pub fn of(subject: usize, cut: &Cut<'_>) -> Self {
-        let series = Series {
-            subject,
-            about: cut.anchor.map(|anchor| anchor.label.clone()),
-            is_wider: cut.anchor.is_some_and(|anchor| anchor.is_wider),
-            ..Series::default()
-        };
-        Self { series, at: cut.at.clone(), ..Self::new(cut.request.clone(), cut.by.map(Axis::Key)) }
+    /// The key and the codes of its subject.
+    pub fn subject(&self) -> Option<&Filter> {
+        self.request.filters.first().filter(|_| self.series.about.is_some())
+    }
+
+    /// The same of all places or sites of its subject's kind, each by itself.
+    pub fn among_its_kind(&self) -> Option<Self> {
+        Some(Self { series: Series::default(), ..self.clone().by(Axis::Key(self.subject()?.key)) })
     }
 
     /// The same with a further breakdown, to whose keys it is no longer confined.
@@ -115,24 +114,34 @@ impl<'page> View<'page> {
     pub fn of(shelf: &Shelf<'page>, lines: impl IntoIterator<Item = Line>) -> Result<Self> {
         let mut view = Self::default();
         for line in lines {
-            let first = view.entries.len();
-            // Weeks and months are cut first, so that days of the week are cut from each.
-            let mut derived: Vec<usize> =
-                (0..line.axes.len()).filter(|axis| line.axes[*axis].key().is_none()).collect();
-            derived.sort_by_key(|axis| !line.axes[*axis].is_of_periods());
-            view.add(
-                shelf,
-                &line,
-                line.request.clone(),
-                &derived,
-                &mut vec![String::new(); line.axes.len()],
-            )?;
-            if line.axes.contains(&Axis::Month) {
-                view.leave_out_unlike_months(shelf, &line.request, first);
-            }
-            view.lines.push(line);
+            view.push(shelf, line)?;
         }
         Ok(view)
+    }
+
+    /// Adds a line, unless it has no row at all.
+    pub fn extend(&mut self, shelf: &Shelf<'page>, line: Line) -> Result<()> {
+        let before = self.entries.len();
+        self.push(shelf, line)?;
+        if self.entries.len() == before {
+            self.lines.pop();
+        }
+        Ok(())
+    }
+
+    fn push(&mut self, shelf: &Shelf<'page>, line: Line) -> Result<()> {
+        let first = self.entries.len();
+        // Weeks and months are cut first, so that days of the week are cut from each.
+        let mut derived: Vec<usize> =
+            (0..line.axes.len()).filter(|axis| line.axes[*axis].key().is_none()).collect();
+        derived.sort_by_key(|axis| !line.axes[*axis].is_of_periods());
+        let mut codes = vec![String::new(); line.axes.len()];
+        self.add(shelf, &line, line.request.clone(), &derived, &mut codes)?;
+        if line.axes.contains(&Axis::Month) {
+            self.leave_out_unlike_months(shelf, &line.request, first);
+        }
+        self.lines.push(line);
+        Ok(())
     }
 
     /// Adds the entries of a request, which is still to be cut along the axes at the positions `derived`.

@@ -20,10 +20,11 @@ use serde_json::{Value, json};
 use vault::instance::Instance;
 
 use self::request::{Request, State};
-use crate::brief::{Brief, Shelf};
+use crate::brief::{Brief, Shelf, Tables};
 use crate::gazetteer::{Gazetteer, coordinates};
 use crate::map::{Map, size};
 use crate::page::{Answer, Page, Refusal};
+use crate::subjects::Names;
 use crate::visit::{Visit, Visiting, address};
 use crate::{find, source};
 
@@ -132,7 +133,9 @@ fn preview_page(shelf: &Shelf<'_>, zone: &Fitted, mut values: Value) -> Result<P
     values["is_request"] = json!(!visit.field("request").is_empty());
     values["is_by_name"] =
         json!(visit.field("shape").trim().is_empty() && coordinates(visit.field("near")).is_none());
-    let panels = around::panels(shelf, &own_zone(gazetteer, zone), FIGURES_AROUND)?;
+    let names = Names::new(shelf)?;
+    let panels =
+        around::panels(&Tables::new(shelf, &names), &own_zone(gazetteer, zone), FIGURES_AROUND)?;
     Ok(Brief { template: "area_preview.html", values, figures: Vec::new(), panels }.page(shelf))
 }
 

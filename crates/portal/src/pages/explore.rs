@@ -1,11 +1,12 @@
 //! The explorer: any measure of any places or sites, in a period and by up to two breakdowns.
 //!
-//! 1. `wish` reads the address, and `fit` keeps as much of it as `tables` can answer.
-//! 2. `table` lays the estimates out, and `offers` lists what could be chosen next.
+//! 1. The address is read as a query, and `fit` keeps as much of it as the reader's tables can answer.
+//! 2. `table` lays the estimates out, `difference` compares any two, and `offers` lists what could be chosen next.
 //! 3. For what is hidden or in no table, `nearest` finds coarser figures, and `question` a charged question.
 //!
 //! An address never spends budget: only the form under a question's prices does.
 
+mod difference;
 mod fit;
 #[cfg(test)]
 mod manual_page;
@@ -13,8 +14,6 @@ mod nearest;
 mod offers;
 mod question;
 mod table;
-mod tables;
-mod wish;
 
 use access::Act;
 use axum::Extension;
@@ -22,14 +21,15 @@ use axum::http::Method;
 use axum::response::{IntoResponse, Redirect, Response};
 use error::Result;
 use estimator::When;
+use publication::dimension::Dimension;
 use serde_json::{Value, json};
 
 use self::question::Question;
 use self::table::Display;
-use self::tables::Tables;
-use self::wish::{FAMILIES, Wish};
 use super::audience::question::{Outcome, Statement};
-use crate::brief::{self, Brief, Form, Panel, Shelf};
+use crate::brief::query::{FAMILIES, Query, family_of};
+use crate::brief::tables::Tables;
+use crate::brief::{self, Brief, Panel, Shelf};
 use crate::page::{Answer, Page};
 use crate::source;
 use crate::subjects::{Names, SUBJECTS_MAX};
@@ -38,12 +38,12 @@ use crate::visit::{Visit, Visiting, address};
 /// The names of the coarser views beside an answer.
 const NEAREST: [&str; 2] = ["nearest", "nearest_whole"];
 
-const EACH_PLACE: brief::Axis = brief::Axis::Key(publication::dimension::Dimension::PresentIn);
+const EACH_PLACE: brief::Axis = brief::Axis::Key(Dimension::PresentIn);
 
 /// A page before its question is priced.
 struct Draft {
     brief: Brief,
-    question: Option<(Wish, Statement)>,
+    question: Option<(Query, Statement)>,
 }
 
 pub async fn show(Extension(visit): Visiting, method: Method) -> Answer<Response> {
@@ -54,7 +54,7 @@ pub async fn show(Extension(visit): Visiting, method: Method) -> Answer<Response
         "" => !brief::wants_document(&visit) || visit.login()?.user.role.may(Act::Questions),
         panel => panel == "question",
     };
-    let Some((wish, statement)) = question.filter(|_| is_priced) else {
+    let Some((query, statement)) = question.filter(|_| is_priced) else {
         return brief::answer(&visit, |_| Ok(Some(brief))).await;
     };
     if method == Method::POST {
@@ -63,8 +63,8 @@ pub async fn show(Extension(visit): Visiting, method: Method) -> Answer<Response
     }
     let Outcome { offer, counts } = statement.look_up(&visit).await?;
     brief::answer(&visit, move |shelf| {
-        let Some(question) = Question::of(shelf, &wish) else { return Ok(Some(brief)) };
-        let dropped = question.dropped(&wish);
+        let Some(question) = Question::of(shelf, &query) else { return Ok(Some(brief)) };
+        let dropped = question.dropped(&query);
         let mut panel = table::panel(
             shelf,
             &question.answered(shelf, counts.as_ref())?,
@@ -96,31 +96,38 @@ pub async fn show(Extension(visit): Visiting, method: Method) -> Answer<Response
 
 /// The fields that say what is shown.
 fn choices(visit: &Visit) -> impl Iterator<Item = (&str, &str)> {
-    visit.fields().filter(|(name, value)| !value.is_empty() && !["token", "within"].contains(name))
+    visit.fields().filter(|(name, value)| {
+        !value.is_empty() && !["token", "within"].contains(name) && !difference::is_field(name)
+    })
 }
 
-/// The first view lists all places. Nobody chose that breakdown, so it goes once it no longer fits.
-fn list_places_at_first(tables: &Tables<'_, '_>, wish: &mut Wish) -> Result<()> {
+/// The first view lists all places, and that of one place its dates. Nobody chose that breakdown, so it goes once it no
+/// longer fits.
+fn start_with_a_chart(tables: &Tables<'_, '_>, query: &mut Query) -> Result<()> {
     let visit = tables.shelf.visit;
-    if choices(visit).next().is_none() && tables.answers(&wish.by(EACH_PLACE))? {
-        wish.axes.push(EACH_PLACE);
+    if choices(visit).next().is_none() && tables.answers(&query.by(EACH_PLACE))? {
+        query.axes.push(EACH_PLACE);
     } else if visit.field("of_all") == "yes"
-        && wish.axes == [EACH_PLACE]
-        && (!wish.subjects.is_empty() || !tables.answers(wish)?)
+        && query.axes.iter().all(|axis| *axis == EACH_PLACE)
+        && (!query.subjects.is_empty() || !tables.answers(query)?)
     {
-        wish.axes.clear();
+        query.axes.clear();
+        let by_date = query.by(brief::Axis::Key(Dimension::Day));
+        if query.subjects.len() == 1 && tables.answers(&by_date)? {
+            *query = by_date;
+        }
     }
     Ok(())
 }
 
 /// A question has what the view assumed too, such as its kind of day.
-fn add_assumptions(wish: &mut Wish, view: &brief::View<'_>) {
+fn add_assumptions(query: &mut Query, view: &brief::View<'_>) {
     for (key, first) in view.lines.iter().take(1).flat_map(|line| line.at.clone()) {
-        let is_other = |condition: &wish::Condition| {
+        let is_other = |condition: &brief::query::Condition| {
             !first.starts_with(&condition.first) && condition.key != key
         };
-        if wish.conditions.iter().all(is_other) {
-            wish.conditions.push(wish::Condition { key, first, last: String::new() });
+        if query.conditions.iter().all(is_other) {
+            query.conditions.push(brief::query::Condition { key, first, last: String::new() });
         }
     }
 }
@@ -128,31 +135,32 @@ fn add_assumptions(wish: &mut Wish, view: &brief::View<'_>) {
 fn draft(shelf: &Shelf<'_>) -> Result<Draft> {
     let (visit, names) = (shelf.visit, Names::new(shelf)?);
     let tables = Tables::new(shelf, &names);
-    let (mut wish, found) = Wish::read(&names, &|name| visit.field(name));
+    let (mut query, found) = Query::read(&names, &|name| visit.field(name));
     // The form says which measure it showed. One that was just chosen stays, and loses what does not fit it.
     let is_measure_new = !["", visit.field("measure")].contains(&visit.field("shown"));
-    let has_no_subject = wish.subjects.is_empty() && !visit.field("of").trim().is_empty();
-    list_places_at_first(&tables, &mut wish)?;
+    let has_no_subject = query.subjects.is_empty() && !visit.field("of").trim().is_empty();
+    start_with_a_chart(&tables, &mut query)?;
     let may_ask = shelf.source.is_recorded
         && !has_no_subject
         && visit.agreement().is_some_and(|agreement| agreement.questions && !agreement.authority);
     // No sum of days gives different people. Whoever chose them keeps that measure, and is offered the question.
     let is_question = may_ask
-        && question::COUNTED.contains(&wish.measure)
-        && matches!(wish.when, When::Days(ref days) if days.len() > 1)
-        && !tables.answers(&wish)?
-        && Question::of(shelf, &wish).is_some();
+        && question::COUNTED.contains(&query.measure)
+        && matches!(query.when, When::Days(ref days) if days.len() > 1)
+        && !tables.answers(&query)?
+        && Question::of(shelf, &query).is_some();
     let may_change_measure = !is_measure_new && !is_question;
     let is_measure_new = is_measure_new && !is_question;
+    let asked = query.clone();
     let mut fitted =
-        if has_no_subject { None } else { fit::fit(&tables, &wish, may_change_measure)? };
+        if has_no_subject { None } else { fit::fit(&tables, &query, may_change_measure)? };
     if let Some(fitted) = &mut fitted {
         fitted
             .dropped
             .retain(|dropped| dropped.section != "estimate" || !visit.field("measure").is_empty());
-        wish = if is_measure_new { fitted.wish.clone() } else { wish.of(fitted.wish.measure) };
-        if wish.when == When::Newest {
-            wish.when = fitted.wish.when.clone();
+        query = if is_measure_new { fitted.query.clone() } else { query.of(fitted.query.measure) };
+        if query.when == When::Newest {
+            query.when = fitted.query.when.clone();
         }
     }
     let mut typed: Value = ["period", "against", "rival", "direction", "order", "show"]
@@ -166,11 +174,11 @@ fn draft(shelf: &Shelf<'_>) -> Result<Draft> {
         if found.is_too_long { visit.field("of").into() } else { texts.join("; ").into() };
     let saved = names.lists.iter().map(|list| &list.name);
     let values = json!({
-        "choices": offers::form(&tables, &wish, fitted.as_ref(), may_ask)?, "typed": typed,
+        "choices": offers::form(&tables, &query, fitted.as_ref(), may_ask)?, "typed": typed,
         "form": { "path": "/explore", "fields": choices(visit).collect::<Vec<_>>() },
-        "subjects": wish.subjects.iter().map(|subject| &subject.label).collect::<Vec<_>>(),
+        "subjects": query.subjects.iter().map(|subject| &subject.label).collect::<Vec<_>>(),
         "list": names.lists.iter().find(|list| !list.is_territory && list.is_called(visit.field("of").trim())).map(|list| &list.name),
-        "is_of_all": wish.subjects.is_empty() && wish.axes == [EACH_PLACE],
+        "is_of_all": query.subjects.is_empty() && query.axes == [EACH_PLACE],
         "unknown": found.unknown, "wrong_periods": found.wrong_periods, "is_too_long": found.is_too_long,
         "suggested": saved.chain(names.zones.iter().map(|zone| &zone.name)).take(200).collect::<Vec<_>>(),
     });
@@ -182,14 +190,24 @@ fn draft(shelf: &Shelf<'_>) -> Result<Draft> {
         brief
             .panels
             .push(Panel { explorer: Vec::new(), ..table::panel(shelf, fitted, "view", display)? });
+        brief.values["difference"] = difference::describe(shelf, &fitted.view, &brief.panels[0])?;
         brief.figures = table::totals(shelf, fitted)?;
         let is_changed = fitted
             .dropped
             .iter()
             .any(|dropped| dropped.section == "key" || dropped.code == "these_days");
-        let unmet = (is_changed && !is_measure_new).then_some(&wish);
+        let unmet = (is_changed && !is_measure_new).then_some(&query);
         for (coarser, id) in nearest::nearest(&tables, fitted, unmet)?.iter().zip(NEAREST) {
             brief.panels.push(table::panel(shelf, coarser, id, Display::default())?);
+        }
+        // Figures of another kind are no answer, so those of the larger place stand beside them.
+        let is_of_other_kind =
+            family_of(asked.measure).name != family_of(fitted.query.measure).name;
+        if is_of_other_kind
+            && brief.panels.len() == 1
+            && let Some(larger) = nearest::of_larger_place(&tables, &asked)?
+        {
+            brief.panels.push(table::panel(shelf, &larger, NEAREST[0], Display::default())?);
         }
         let subjects = &fitted.subjects;
         brief.values["fitted"] = json!({ "dropped": fitted.dropped, "unserved": subjects.unserved, "is_taken_apart": subjects.is_taken_apart,
@@ -200,50 +218,23 @@ fn draft(shelf: &Shelf<'_>) -> Result<Draft> {
             || !subjects.unserved.is_empty()
             || nearest::hidden_share(&fitted.view) > 0.0;
         if !is_changed {
-            add_assumptions(&mut wish, &fitted.view);
+            add_assumptions(&mut query, &fitted.view);
         }
     } else {
         let is_chosen = |zone: &&reference::OwnZone| {
-            wish.subjects.iter().any(|subject| subject.label.code == zone.name)
+            query.subjects.iter().any(|subject| subject.label.code == zone.name)
         };
         brief.values["awaited"] = json!(
             names.zones.iter().find(is_chosen).and_then(|zone| brief::Coming::of_zone(shelf, zone))
         );
-        if let Some(larger) = nearest::of_larger_place(&tables, &wish)? {
+        if let Some(larger) = nearest::of_larger_place(&tables, &query)? {
             brief.panels.push(table::panel(shelf, &larger, NEAREST[0], Display::default())?);
         }
     }
-    let statement = Question::of(shelf, &wish)
+    let statement = Question::of(shelf, &query)
         .filter(|_| may_ask && is_lacking)
         .map(|question| question.statement());
-    Ok(Draft { brief, question: statement.map(|statement| (wish, statement)) })
-}
-
-/// For a preset with hidden figures, the nearest view that hides none, or else one that hides less.
-pub fn nearest_to(shelf: &Shelf<'_>, preset: &Panel, id: &'static str) -> Result<Option<Panel>> {
-    if preset
-        .series
-        .iter()
-        .flat_map(|series| &series.cells)
-        .all(|cell| cell.status != publication::HIDDEN)
-    {
-        return Ok(None);
-    }
-    let names = Names::new(shelf)?;
-    let tables = Tables::new(shelf, &names);
-    let field = |name: &str| {
-        preset
-            .explorer
-            .iter()
-            .find(|(field, _)| *field == name)
-            .map_or("", |(_, value)| value.as_str())
-    };
-    let fitted = fit::estimated(&tables, Wish::read(&names, &field).0)?;
-    let nearest = nearest::nearest(&tables, &fitted, None)?
-        .pop()
-        .map(|coarser| table::panel(shelf, &coarser, id, Display::default()));
-    // The page has its single numbers already.
-    Ok(nearest.transpose()?.filter(|panel| panel.form != Form::Figure))
+    Ok(Draft { brief, question: statement.map(|statement| (query, statement)) })
 }
 
 /// What each measure counts, and when its next figures come.
@@ -255,7 +246,7 @@ pub async fn definitions(Extension(visit): Visiting) -> Answer {
                 measure.measured_by().into_iter().find_map(|product| shelf.newest(product));
             json!({ "name": measure.name, "is_published": newest.is_some(), "coming": newest.and_then(|release| brief::Coming::of(&shelf, &release.product)) })
         };
-        let family = |family: &wish::Family| json!({ "name": family.name, "measures": family.measures.iter().map(described).collect::<Vec<_>>() });
+        let family = |family: &brief::query::Family| json!({ "name": family.name, "measures": family.measures.iter().map(described).collect::<Vec<_>>() });
         Ok(FAMILIES.iter().map(family).collect::<Vec<_>>())
     });
     Ok(Page::new("definitions.html", json!({ "families": families.await? })))

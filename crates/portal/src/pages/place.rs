@@ -1,8 +1,10 @@
-//! A place, or up to five side by side. It leads with its visitors; a second view has everybody, with its residents.
+//! A place, or up to five side by side. One place opens on its overview; the details are in a view of its visitors, and
+//! one of everybody, with its residents.
 
 mod catchment;
 mod everybody;
 mod footfall;
+mod overview;
 mod peers;
 mod profile;
 mod tourism;
@@ -13,9 +15,11 @@ use axum::Extension;
 use axum::response::Response;
 use error::Result;
 use publication::dimension::Dimension;
+use reference::OwnZone;
+use serde::Serialize;
 use serde_json::{Value, json};
 
-use crate::brief::{self, Brief, Cut, Label, Panel, Question, Shelf, Subject};
+use crate::brief::{self, Brief, Label, Panel, Preset, Shelf, Subject, Tables, View};
 use crate::find;
 use crate::page::Answer;
 use crate::subjects::Names;
@@ -25,7 +29,7 @@ use crate::visit::Visiting;
 const RIVALS: [&str; 4] = ["vs", "vs2", "vs3", "vs4"];
 
 /// The numbers that describe a place, the most telling first.
-pub const FIGURES: [Question<'_>; 5] = [
+pub const FIGURES: [Preset<'_>; 5] = [
     footfall::FOOTFALL,
     everybody::PRESENT,
     everybody::PRESENT_IN_PART,
@@ -58,38 +62,90 @@ fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
     let unknown = add_rivals(shelf, &names, key, &mut subjects);
     let zone = zones.iter().find(|it| key.is_zone() && it.name == code);
 
-    let footfall = shelf.cuts(&footfall::FOOTFALL, &subjects)?;
-    let leads_with_visitors = match visit.field("view") {
-        "" => visit.field("hour").is_empty() && footfall.iter().any(|(_, cut)| cut.has_figure()),
-        view => view == "visitors",
-    };
-    let view = |of_visitors| {
-        let describe = if of_visitors { visitors::describe } else { everybody::describe };
-        let mut brief = describe(shelf, &subjects, zone)?;
-        brief.panels.extend(tourism::panels(shelf, &subjects)?);
-        Ok::<_, error::Error>(brief)
-    };
-    let mut brief = view(leads_with_visitors)?;
+    let tables = Tables::new(shelf, &names);
+    let footfall = tables.view(&footfall::FOOTFALL, &subjects)?.unwrap_or_default();
+    let chosen = Tab::chosen(shelf, &subjects, &footfall);
+    let mut brief = chosen.describe(&tables, &subjects, zone)?;
     // The address of a table need not name its view.
-    if !visit.field("csv").is_empty() && !brief.has(visit.field("csv")) {
-        brief = view(!leads_with_visitors)?;
+    for other in [Tab::Visitors, Tab::Everybody, Tab::Overview] {
+        let table = visit.field("csv");
+        if !table.is_empty() && !brief.has(table) && other != chosen {
+            brief = other.describe(&tables, &subjects, zone)?;
+        }
     }
-    let release = footfall.iter().find(|(subject, _)| *subject == 0).map(|(_, cut)| cut.release);
+    let hidden = leave_out_empty_panels(shelf, &mut brief);
+    let of_first = footfall.entries.first().filter(|_| footfall.lines[0].series.subject == 0);
+    let release = of_first.map(|entry| entry.releases[0]);
     let unresolved =
         release.and_then(|release| shelf.estimator.unresolved_place(release, key, code));
     let larger = unresolved.as_ref().and_then(|place| place.larger_place.as_ref());
+    if chosen == Tab::Overview && visit.field("view").is_empty() {
+        brief.values["implied"] = "view=overview&".into();
+    }
     brief.values["place"] = json!({
         "is_unresolved": unresolved.is_some(), "larger": larger.map(|code| shelf.label(Dimension::PresentLad, code)),
         "field": field, "code": code, "rival_fields": RIVALS, "unknown": unknown,
         "subjects": subjects.iter().map(|it| &it.label).collect::<Vec<_>>(),
-        "view": if leads_with_visitors { "visitors" } else { "everybody" },
-        "has_visitors": shelf.cut(&Question { may_widen: true, ..footfall::FOOTFALL }, &subjects[0])?.is_some() || !footfall.is_empty(),
+        "view": chosen, "hidden": hidden, "around": subjects[0].wider().map(|anchor| &anchor.label),
+        "has_visitors": tables.view(&footfall::DIFFERENT, &subjects)?.is_some() || !footfall.lines.is_empty(),
         "level": key.level().map(|it| gazetteer.level(it)),
         "area": gazetteer.district(code).filter(|_| field == "code").map(|it| &it.area),
         "flows": (!key.is_zone() && field != "of").then(|| shelf.link("/flows", ("place", code))),
         "awaited": zone.filter(|_| brief.figures.is_empty()).and_then(|zone| brief::Coming::of_zone(shelf, zone)),
     });
     Ok(Some(brief))
+}
+
+/// The views of a place, by their names in addresses.
+#[derive(Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+enum Tab {
+    Overview,
+    Visitors,
+    Everybody,
+}
+
+impl Tab {
+    fn chosen(shelf: &Shelf<'_>, subjects: &[Subject], footfall: &View<'_>) -> Self {
+        let (visit, is_single) = (shelf.visit, subjects.len() == 1);
+        let has_time = ["hour", "day_type"].iter().any(|name| !visit.field(name).is_empty());
+        // A file whose address names no view has the details.
+        let is_file = brief::wants_document(visit) || brief::wants_all_numbers(visit);
+        match visit.field("view") {
+            "overview" if is_single => Self::Overview,
+            "" if is_single && !has_time && !is_file => Self::Overview,
+            "" | "overview"
+                if visit.field("hour").is_empty() && footfall.published().next().is_some() =>
+            {
+                Self::Visitors
+            }
+            "visitors" => Self::Visitors,
+            _ => Self::Everybody,
+        }
+    }
+
+    fn describe(
+        self,
+        tables: &Tables<'_, '_>,
+        subjects: &[Subject],
+        zone: Option<&OwnZone>,
+    ) -> Result<Brief> {
+        let mut brief = match self {
+            Self::Overview => return overview::describe(tables, &subjects[..1], zone),
+            Self::Visitors => visitors::describe(tables, subjects, zone)?,
+            Self::Everybody => everybody::describe(tables, subjects, zone)?,
+        };
+        brief.panels.extend(tourism::panels(tables, subjects)?);
+        Ok(brief)
+    }
+}
+
+/// Returns their names, for one sentence in their place. Files of data keep them, and a map has its outlines to show.
+fn leave_out_empty_panels(shelf: &Shelf<'_>, brief: &mut Brief) -> Vec<&'static str> {
+    let is_empty = |panel: &mut Panel| {
+        !panel.has_figure() && panel.shown_map.is_none() && !brief::wants_all_numbers(shelf.visit)
+    };
+    brief.panels.extract_if(.., is_empty).map(|panel| panel.id).collect()
 }
 
 fn is_place(subject: &Subject) -> bool {
@@ -126,29 +182,28 @@ fn add_rivals<'page>(
     unknown
 }
 
-/// The cuts of a page's answer, each with the position of its subject.
-type Cuts<'page> = Vec<(usize, Cut<'page>)>;
-
-/// The single numbers of a page, with the first that most subjects have in front; and its cuts.
+/// The single numbers of a page, with the first that most subjects have in front; and its view.
 pub fn figures<'page>(
-    shelf: &'page Shelf<'_>,
-    questions: &[Question<'_>],
-    subjects: &'page [Subject],
-) -> Result<(Vec<Panel>, Cuts<'page>)> {
+    tables: &Tables<'_, 'page>,
+    presets: &[Preset<'_>],
+    subjects: &[Subject],
+) -> Result<(Vec<Panel>, View<'page>)> {
     let mut all = Vec::new();
-    for question in questions {
-        all.extend(shelf.ask(question, subjects)?.map(|it| (question, it)));
+    for preset in presets {
+        if let Some(view) = tables.view(preset, subjects)? {
+            all.push((view.panel(tables.shelf, view.blank(preset.id, preset.form)), view));
+        }
     }
-    all.sort_by_key(|it| subjects.len() - it.1.series.len());
-    let cuts = all.first().map_or(Ok(Vec::new()), |it| shelf.cuts(it.0, subjects))?;
-    Ok((all.into_iter().map(|it| it.1).collect(), cuts))
+    all.sort_by_key(|(_, view)| subjects.len() - view.lines.len());
+    let (figures, views): (Vec<Panel>, Vec<View<'_>>) = all.into_iter().unzip();
+    Ok((figures, views.into_iter().next().unwrap_or_default()))
 }
 
 /// How each subject's answer has changed.
-pub fn changes(shelf: &Shelf<'_>, cuts: &[(usize, Cut<'_>)]) -> Result<Vec<Value>> {
+pub fn changes(shelf: &Shelf<'_>, figures: &View<'_>) -> Result<Vec<Value>> {
     let mut changes = vec![Value::Null; 1 + RIVALS.len()];
-    for (subject, cut) in cuts {
-        changes[*subject] = shelf.change(cut)?;
+    for line in &figures.lines {
+        changes[line.series.subject] = shelf.change(line)?;
     }
     Ok(changes)
 }

@@ -12,7 +12,8 @@ use reference::{Level, OwnZone};
 use serde_json::{Value, json};
 
 use super::{place, site};
-use crate::brief::{self, Brief, Form, Label, Panel, Question, Shelf, Subject};
+use crate::brief::Axis::Key;
+use crate::brief::{self, Brief, Form, Label, Panel, Preset, Shelf, Subject, Tables};
 use crate::cells::PoolMembers;
 use crate::find::{self, districts, is_agreed, places, site_of_address, sites, zones};
 use crate::gazetteer::{Found, plain};
@@ -76,7 +77,8 @@ fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
            "levels": levels, "credit": reference::TOWNS_ATTRIBUTION, "areas": partner.places.as_ref().map(Places::codes),
            "barred": barred, "categories": categories, "has_products": !shelf.source.readable.products.is_empty(),
        });
-    let panels = if q.is_empty() { overview(shelf, &zones)? } else { Vec::new() };
+    let panels =
+        if q.is_empty() { overview(&Tables::new(shelf, &names), &zones)? } else { Vec::new() };
     Ok(Some(Brief { template: "places.html", values, figures: Vec::new(), panels }))
 }
 
@@ -109,13 +111,19 @@ fn why_place_is_barred(shelf: &Shelf<'_>, text: &str) -> Option<&'static str> {
 }
 
 /// All places on a map, the busiest of them, and the largest websites.
-fn overview(shelf: &Shelf<'_>, zones: &[OwnZone]) -> Result<Vec<Panel>> {
+fn overview(tables: &Tables<'_, '_>, zones: &[OwnZone]) -> Result<Vec<Panel>> {
+    let shelf = tables.shelf;
     let (gazetteer, everybody) = (&shelf.visit.portal.gazetteer, [Subject::everybody()]);
-    let by = [Dimension::PresentIn, Dimension::District, Dimension::PresentLad, Dimension::Lad];
+    let by = [
+        Key(Dimension::PresentIn),
+        Key(Dimension::District),
+        Key(Dimension::PresentLad),
+        Key(Dimension::Lad),
+    ];
     let mut panels = Vec::new();
-    for question in place::FIGURES {
-        let question = Question { id: "all_places", form: Form::Map, by: &by, ..question };
-        let Some(mut panel) = shelf.ask(&question, &everybody)?.filter(|it| !it.rows.is_empty())
+    for preset in place::FIGURES {
+        let preset = Preset { id: "all_places", form: Form::Map, by: &by, ..preset };
+        let Some(mut panel) = tables.panel(&preset, &everybody)?.filter(|it| !it.rows.is_empty())
         else {
             continue;
         };
@@ -130,8 +138,12 @@ fn overview(shelf: &Shelf<'_>, zones: &[OwnZone]) -> Result<Vec<Panel>> {
         panels = vec![panel, busiest];
         break;
     }
-    let sites =
-        Question { id: "top_sites", form: Form::Ranked, by: &[Dimension::Site], ..site::AUDIENCE };
-    panels.extend(shelf.ask(&sites, &everybody)?);
+    let sites = Preset {
+        id: "top_sites",
+        form: Form::Ranked,
+        by: &[Key(Dimension::Site)],
+        ..site::AUDIENCE
+    };
+    panels.extend(tables.panel(&sites, &everybody)?);
     Ok(panels)
 }

@@ -10,63 +10,65 @@ use publication::dimension::Dimension;
 use serde_json::json;
 
 use super::place::{changes, figures};
-use crate::brief::{self, Anchor, Brief, Form, Panel, Question, Shelf, Subject};
+use crate::brief::Axis::{self, Key};
+use crate::brief::{self, Anchor, Brief, Form, Panel, Preset, Shelf, Subject, Tables};
 use crate::cells::PoolMembers;
 use crate::find;
 use crate::page::Answer;
+use crate::subjects::Names;
 use crate::visit::Visiting;
 
-pub const AUDIENCE: Question<'_> =
-    Question { id: "audience", measures: &[&measure::AUDIENCE], ..Question::PEOPLE };
+pub const AUDIENCE: Preset<'_> =
+    Preset { id: "audience", measures: &[&measure::AUDIENCE], ..Preset::PEOPLE };
 
-const FIGURES: [Question<'_>; 3] = [
+const FIGURES: [Preset<'_>; 3] = [
     AUDIENCE,
-    Question { id: "reach", measures: &[&REACH], ..AUDIENCE },
-    Question { id: "daily", measures: &[&DAILY_AUDIENCE], ..AUDIENCE },
+    Preset { id: "reach", measures: &[&REACH], ..AUDIENCE },
+    Preset { id: "daily", measures: &[&DAILY_AUDIENCE], ..AUDIENCE },
 ];
 
-const PROFILE: Question<'_> = Question { form: Form::Bars, prefers_shares: true, ..AUDIENCE };
+const PROFILE: Preset<'_> = Preset { form: Form::Bars, prefers_shares: true, ..AUDIENCE };
 
-const PANELS: [Question<'_>; 4] = [
-    Question { id: "age", by: &[Dimension::AgeBand], ..PROFILE },
-    Question {
-        id: "site_hours",
-        form: Form::Columns,
-        by: &[Dimension::Hour, Dimension::Daypart],
-        may_widen: true,
-        ..AUDIENCE
-    },
-    Question { id: "gender", by: &[Dimension::GenderPlus, Dimension::Gender], ..PROFILE },
-    Question {
+const HOURS: Preset<'_> = Preset {
+    id: "site_hours",
+    form: Form::Columns,
+    by: &[Key(Dimension::Hour), Key(Dimension::Daypart)],
+    ..AUDIENCE
+};
+
+const PANELS: [Preset<'_>; 4] = [
+    Preset { id: "age", by: &[Key(Dimension::AgeBand)], ..PROFILE },
+    HOURS,
+    Preset { id: "gender", by: &[Key(Dimension::GenderPlus)], ..PROFILE },
+    Preset {
         id: "homes",
         form: Form::Ranked,
-        by: &[Dimension::Area, Dimension::Region],
+        by: &[Key(Dimension::Area), Key(Dimension::Region)],
         ..PROFILE
     },
 ];
 
-const MAP: Question<'_> = Question {
+const MAP: Preset<'_> = Preset {
     id: "site_map",
     form: Form::Map,
     measures: &[&LOCAL_AUDIENCE],
-    by: &[Dimension::PresentIn, Dimension::PresentLad],
-    may_widen: true,
-    ..Question::PEOPLE
+    by: &[Key(Dimension::PresentIn), Key(Dimension::PresentLad)],
+    ..Preset::PEOPLE
 };
 
-const OVERLAP: Question<'_> = Question {
+const OVERLAP: Preset<'_> = Preset {
     id: "overlap",
     form: Form::Bars,
     measures: &[&measure::AUDIENCE],
-    by: &[Dimension::Combination],
-    ..Question::PEOPLE
+    by: &[Key(Dimension::Combination)],
+    ..Preset::PEOPLE
 };
 
-const OTHER_SITES: Question<'_> = Question {
+const OTHER_SITES: Preset<'_> = Preset {
     id: "other_sites",
     form: Form::Ranked,
     measures: &[&measure::SHARED_AUDIENCE],
-    by: Dimension::ALSO_SITE.as_slice(),
+    by: Axis::of_added(Dimension::ALSO_SITE).as_slice(),
     ..PROFILE
 };
 
@@ -90,43 +92,77 @@ fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
         [site].into_iter().chain(find::sites(shelf, typed).first().copied()).collect();
     let subjects: Vec<Subject> =
         sites.iter().map(|it| subject(shelf, &it.domain, &it.category)).collect();
-    let (figures, cuts) = figures(shelf, &FIGURES, &subjects)?;
+    let names = Names::new(shelf)?;
+    let tables = &Tables::new(shelf, &names);
+    let (figures, main) = figures(tables, &FIGURES, &subjects)?;
     let mut answers = Vec::new();
-    for question in &PANELS {
-        answers.push((question.id, shelf.ask(question, &subjects)?));
+    for preset in &PANELS {
+        let panel = if preset.id == HOURS.id {
+            or_of_categories(tables, preset, &subjects)?
+        } else {
+            tables.panel(preset, &subjects)?
+        };
+        answers.push((preset.id, panel));
     }
     let (other_sites, combinations) =
-        (shelf.ask(&OTHER_SITES, &subjects)?, overlap(shelf, &subjects)?);
-    // Either answers the question, so it is lacking only without both.
+        (tables.panel(&OTHER_SITES, &subjects)?, overlap(tables, &subjects)?);
+    // Either answers the preset, so it is lacking only without both.
     if other_sites.is_none() && combinations.is_none() {
         answers.push((OTHER_SITES.id, None));
     }
     answers
         .extend(other_sites.into_iter().chain(combinations).map(|panel| (panel.id, Some(panel))));
     for (subject, id) in subjects.chunks(1).zip([MAP.id, "other_map"]) {
-        answers.push((MAP.id, map(shelf, subject)?.map(|it| Panel { id, ..it })));
+        answers.push((MAP.id, map(tables, subject)?.map(|it| Panel { id, ..it })));
     }
     let mut lacking: Vec<&str> =
         answers.iter().filter(|it| it.1.is_none()).map(|it| it.0).collect();
     lacking.dedup();
-    let panels = answers.into_iter().filter_map(|it| it.1).chain(shelf.trend(&cuts)?).collect();
+    let panels = answers.into_iter().filter_map(|it| it.1).chain(shelf.trend(&main)?).collect();
     let mut rivals = super::audience::ranking::rivals(shelf, &sites)?;
     for rival in &mut rivals {
-        if let Some(cut) = shelf.cut(&AUDIENCE, &subject(shelf, &rival.code, &rival.category))? {
-            rival.change = shelf.change(&cut)?;
+        if let Some(view) =
+            tables.view(&AUDIENCE, &[subject(shelf, &rival.code, &rival.category)])?
+        {
+            rival.change = shelf.change(&view.lines[0])?;
         }
     }
     let values = json!({
         "vs": typed, "lacking": lacking,
-        "subjects": subjects.iter().map(|it| &it.label).collect::<Vec<_>>(), "changes": changes(shelf, &cuts)?,
+        "subjects": subjects.iter().map(|it| &it.label).collect::<Vec<_>>(), "changes": changes(shelf, &main)?,
         "category": site.category, "rivals": rivals,
     });
     Ok(Some(Brief { template: "brief.html", values, figures, panels }))
 }
 
+/// Tables by time or place mostly have whole categories. The panel then says which.
+fn or_of_categories(
+    tables: &Tables<'_, '_>,
+    preset: &Preset<'_>,
+    sites: &[Subject],
+) -> Result<Option<Panel>> {
+    let of_sites = tables.panel(preset, sites)?;
+    if of_sites.as_ref().is_some_and(Panel::has_figure) {
+        return Ok(of_sites);
+    }
+    let category = |anchor: &Anchor| Subject {
+        label: anchor.label.clone(),
+        anchors: vec![Anchor { is_wider: false, ..anchor.clone() }],
+    };
+    let mut categories: Vec<Subject> =
+        sites.iter().filter_map(Subject::wider).map(category).collect();
+    categories.dedup_by(|first, second| first.label.code == second.label.code);
+    let Some(mut panel) = tables.panel(preset, &categories)? else { return Ok(of_sites) };
+    for series in &mut panel.series {
+        series.is_wider = true;
+    }
+    Ok(Some(panel))
+}
+
 /// Where the users of one site stay.
-fn map(shelf: &Shelf<'_>, subject: &[Subject]) -> Result<Option<Panel>> {
-    let Some(mut panel) = shelf.ask(&MAP, subject)? else { return Ok(None) };
+fn map(tables: &Tables<'_, '_>, subject: &[Subject]) -> Result<Option<Panel>> {
+    let shelf = tables.shelf;
+    let Some(mut panel) = or_of_categories(tables, &MAP, subject)? else { return Ok(None) };
     let map = panel
         .map(shelf, PoolMembers::default())
         .map(|map| map.shown(&shelf.visit.portal.gazetteer));
@@ -141,8 +177,8 @@ pub fn members(combination: &str) -> (&str, Vec<&str>) {
 }
 
 /// The combinations with these sites, in the list that has most of them.
-fn overlap(shelf: &Shelf<'_>, subjects: &[Subject]) -> Result<Option<Panel>> {
-    let Some(mut panel) = shelf.ask(&OVERLAP, &[Subject::everybody()])? else { return Ok(None) };
+fn overlap(tables: &Tables<'_, '_>, subjects: &[Subject]) -> Result<Option<Panel>> {
+    let Some(mut panel) = tables.panel(&OVERLAP, &[Subject::everybody()])? else { return Ok(None) };
     let shared = |code: &str| {
         subjects.iter().filter(|it| members(code).1.contains(&it.label.code.as_str())).count()
     };

@@ -43,7 +43,7 @@ pub fn invite(
         ..terms
     };
     sold.products.retain(|it| {
-        ["residents", "presence", "footfall", "footfall_profiles", "catchment"]
+        ["residents", "presence", "footfall", "footfall_profiles", "footfall_week", "catchment"]
             .contains(&it.as_str())
     });
     let client = run.propose_client(&Partner::under(run.policy, &own)?, "Corner Bakery", &sold)?;

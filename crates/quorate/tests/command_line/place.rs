@@ -12,6 +12,8 @@ mod partners;
 mod pools;
 #[path = "place/tourism.rs"]
 mod tourism;
+#[path = "place/week.rs"]
+mod week;
 
 use std::collections::BTreeMap;
 use std::fmt::Write;

@@ -139,7 +139,7 @@ fn every_role_can_follow_its_links(served: &Served) {
             testkit::cases(8, 25),
         );
     }
-    // So few SIMs fill no district, and the town stands in.
+    // So few SIMs give no district its visitors. Whether or not its residents pass their threshold, the town stands beside it.
     let page = entered(served, "buyer").get("/explore?of=SG1").body;
     assert!(page.contains("id=\"nearest\"") && page.contains("Stevenage"), "{page}");
 }

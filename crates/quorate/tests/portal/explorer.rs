@@ -32,7 +32,11 @@ pub fn views_hold_the_truth_and_stay_within_an_agreement(served: &Served) {
         "{days:?}"
     );
     let level = buyer.get("/explore?measure=visits&of=HS1&by=day&period=2026-W41").body;
-    assert!(level.contains("No clear leader") && !level.contains("Highest:"));
+    assert!(
+        level.contains("data-chart") && !level.contains("class=\"said\""),
+        "seven like days are no finding"
+    );
+    two_groups_differ_as_the_truth_does(&mut buyer);
     let typed_first =
         buyer.get("/explore?measure=visits&by=present_in&of_all=yes&of=HS1%2BHS2").body;
     assert!(buyer.get("/explore").body.contains("name=\"of_all\""));
@@ -67,6 +71,47 @@ pub fn views_hold_the_truth_and_stay_within_an_agreement(served: &Served) {
     }
     assert_eq!(rows(&mut served.signed_in("late-buyer"), "measure=visits&of=HS1&by=week").len(), 1);
     crate::links::the_explorer_answers_what_it_offers(&mut buyer, "HS1", 40);
+}
+
+/// The ends of the range of each difference that a page prints, in per cent.
+fn differences(browser: &mut Browser<'_>, query: &str) -> Vec<[f64; 2]> {
+    let page = browser.get(&format!("/explore?of=HS1&{query}")).body;
+    let table =
+        page.split_once("class=\"differences\"").unwrap().1.split_once("</table>").unwrap().0;
+    let ends = |result: &str| {
+        let range = result.rsplit(['(', ';']).next().unwrap().replace('−', "-");
+        let (low, high) = range.trim().split_once(" to ").unwrap();
+        [low, high].map(|end| end.parse().unwrap())
+    };
+    table.rsplit(" %)").skip(1).map(ends).collect()
+}
+
+fn two_groups_differ_as_the_truth_does(browser: &mut Browser<'_>) {
+    let by_day = "measure=visits&by=day&period=2026-10";
+    let ticks = |side: &str, days: &[u8]| -> String {
+        days.iter()
+            .map(|day| format!("&{side}.row.2026-10-{day:02}=yes"))
+            .collect::<Vec<_>>()
+            .concat()
+    };
+    for (first, second, truth) in
+        [(&[9][..], &[1, 2, 3][..], 33.3), (&[9], &[6, 7, 8], 0.0), (&[1], &[8], -25.0)]
+    {
+        let query = format!("{by_day}{}{}", ticks("first", first), ticks("second", second));
+        let [[low, high]]: [_; 1] = differences(browser, &query).try_into().unwrap();
+        assert!(
+            (low..=high).contains(&truth) && (truth == 0.0 || low * high > 0.0),
+            "{query}: {low} to {high}"
+        );
+    }
+    // Two cells give what "Compare with" gives.
+    let compared = &rows(browser, "measure=visits&of=HS1&period=2026-10-01&against=2026-10-08")[0];
+    let ticked =
+        differences(browser, &format!("{by_day}{}{}", ticks("first", &[1]), ticks("second", &[8])));
+    assert_eq!(
+        ticked,
+        [["change_low", "change_high"].map(|end| compared[end].parse::<f64>().unwrap())]
+    );
 }
 
 pub fn a_list_is_its_partners_own_and_becomes_files(served: &Served) {

@@ -120,8 +120,7 @@ fn options(page: &str) -> BTreeMap<String, Select> {
             .find(|option| option.ends_with("selected"))
             .or(all.first())
             .map(|option| value(option));
-        let plain =
-            if name == "measure" { select } else { select.split("<optgroup").next().unwrap() };
+        let plain = select.split("<optgroup").next().unwrap();
         Some((
             name,
             Select {
@@ -130,8 +129,13 @@ fn options(page: &str) -> BTreeMap<String, Select> {
             },
         ))
     };
+    let measures: Vec<&str> = between(page, "type=\"radio\" id=\"x-measure-", ">").collect();
+    let measure = measures.iter().find(|radio| radio.ends_with("checked")).map(|chosen| {
+        let offered = measures.iter().map(|radio| value(radio)).collect();
+        ("measure".to_owned(), Select { chosen: value(chosen), offered })
+    });
     // A choice without a name is for a script, and no form sends it.
-    between(page, "<select ", "</select>").filter_map(select).collect()
+    between(page, "<select ", "</select>").filter_map(select).chain(measure).collect()
 }
 
 /// Changes one choice after another at random. The explorer keeps each measure, breakdown and form that it offered.

@@ -77,9 +77,13 @@ fn a_week_meets_the_one_before_and_last_years_within_an_agreement() {
         let says = |percent| newest.contains(&format!("{title}</dt><dd><b>{percent} % more<"));
         assert!(rise.into_iter().any(says), "{title}: {newest}");
     }
-    let compared =
-        every_table_has_the_numbers_of_the_route(&served, "all-buyer", "/place?code=HS1");
+    let compared = every_table_has_the_numbers_of_the_route(
+        &served,
+        "all-buyer",
+        "/place?code=HS1&view=visitors",
+    );
     assert!(compared >= 5, "{compared}");
+    a_place_opens_on_its_own_figures(&served);
     let saved = page("all-buyer", "code=HS1&week=2026-09-28&csv=week");
     assert_eq!(
         ["footfall-2026-09", "footfall-2026-10"].map(|it| saved.matches(it).count()),
@@ -103,9 +107,46 @@ fn a_week_meets_the_one_before_and_last_years_within_an_agreement() {
         elsewhere.contains("Not in your releases") && !elsewhere.contains("data-value"),
         "{elsewhere}"
     );
+    a_hidden_month_gives_way_to_its_quarter(&served);
 }
 
-/// 1,200 people live in HS2. Half spend each midday in HS1 in 2025, three quarters in 2026, and all from 5 October.
+fn a_hidden_month_gives_way_to_its_quarter(served: &Served) {
+    for first in [date(2026, 11, 2), date(2026, 12, 7)] {
+        write_days(&served.data.with_file_name(first.to_string()), first, 7);
+        served.run(&format!("ingest ../{first}"), "");
+        served.run(
+            &format!("release run footfall --partial --period {}", first.strftime("%Y-%m")),
+            "",
+        );
+    }
+    let page = served.signed_in("all-buyer").get("/place?code=HS1").body;
+    assert!(page.contains("on an average day, 1 October 2026 to 31 December 2026"), "{page}");
+    let ([value, low, high], october) = (crate::headline(&page), (4 * 900 + 7 * 1_200) / 11);
+    assert!(
+        (low..=high).contains(&((october + 1_200) / 3)) && value < 1_000,
+        "{value}: {low} to {high}"
+    );
+}
+
+fn a_place_opens_on_its_own_figures(served: &Served) {
+    let page =
+        |user: &str, query: &str| served.signed_in(user).get(&format!("/place?{query}")).body;
+    let overview = page("all-buyer", "code=HS1");
+    assert!(overview.contains("data-chart") && overview.matches("class=\"panel").count() <= 6);
+    // September has three days and no whole week, so the month gives the main figure.
+    let september = page("all-buyer", "code=HS1&month=2026-09");
+    let [_, low, high] = crate::headline(&september);
+    assert!(september.contains("visitors came on an average day in September 2026"), "{september}");
+    assert!((low..=high).contains(&900), "{low} to {high}");
+    // Nobody visits HS3, which lies in the same authority.
+    for view in ["overview", "visitors", "everybody"] {
+        let empty = page("all-buyer", &format!("code=HS3&view={view}"));
+        assert!(!empty.contains("data-chart") && !empty.contains("For all of"), "{view}: {empty}");
+    }
+}
+
+/// 1,200 people live in HS2. Half spend each midday in HS1 in 2025, three quarters in 2026, and all from 5 October
+/// until nobody does in December.
 fn write_days(folder: &Path, first: Date, days: usize) {
     fs::create_dir_all(folder.join("events")).unwrap();
     let mut customers = "subscriber_id,account_id,gender,birth_year,postcode,start_date,end_date,user_is_holder,opt_out,consent_vas,sim_role\n".to_owned();
@@ -117,6 +158,7 @@ fn write_days(folder: &Path, first: Date, days: usize) {
         let visitors =
             [date(2026, 1, 1), date(2026, 10, 5)].iter().filter(|it| day >= **it).count() * 300
                 + 600;
+        let visitors = if day < date(2026, 12, 1) { visitors } else { 0 };
         let midnight =
             format!("{day}T00:00:00Z").parse::<jiff::Timestamp>().unwrap().as_millisecond();
         let mut events = "subscriber_id,event_time,cell_id,mcc\n".to_owned();

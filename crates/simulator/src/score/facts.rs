@@ -35,8 +35,10 @@ pub(super) fn source_of(product: &str) -> Option<Source> {
         "activity" => Customers(network::services),
         "visitors" | "catchment" | "profiles" => Customers(stays::in_districts),
         "zone_visitors" => Customers(stays::in_own_zones),
-        "footfall" | "footfall_profiles" => Customers(stays::footfall_of_districts),
-        "zone_footfall" => Customers(stays::footfall_of_own_zones),
+        "footfall" | "footfall_profiles" | "footfall_week" => {
+            Customers(stays::footfall_of_districts)
+        }
+        "zone_footfall" | "zone_footfall_week" => Customers(stays::footfall_of_own_zones),
         "cross_visit" => Customers(stays::pairs_of_places),
         "present_population" | "daily_presence" => Customers(stays::at_full_hours),
         "trips" => Customers(trips::each_trip),

@@ -22,7 +22,7 @@ const AVERAGE_DAY: &str = "average_day";
 /// Something that a person did or is, such as a stay, a trip or a visit to a site.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Fact<'own> {
-    /// Gives the columns `day` and `day_type`, and the measure `average_day`.
+    /// Gives the columns `day`, `day_type` and `day_of_week`, and the measure `average_day`.
     pub day: Option<u16>,
     /// Gives the columns `hour` and `daypart`.
     pub hour: Option<u8>,
@@ -87,6 +87,7 @@ pub(super) struct Tally {
     unknown_column: Option<usize>,
     dates: Vec<String>,
     day_types: Vec<&'static str>,
+    days_of_week: Vec<String>,
     hours: Vec<String>,
     cells: HashMap<String, TrueCell>,
     /// Room for the key of the fact at hand.
@@ -115,6 +116,10 @@ impl Tally {
             day_types: days
                 .iter()
                 .map(|day| if day.weekend { "weekend" } else { "weekday" })
+                .collect(),
+            days_of_week: days
+                .iter()
+                .map(|day| day.date.weekday().to_monday_one_offset().to_string())
                 .collect(),
             hours: (0..24).map(|hour| hour.to_string()).collect(),
             cells: HashMap::new(),
@@ -148,11 +153,15 @@ impl Tally {
         (!self.lacks_measure[at]).then(|| values.collect())
     }
 
-    /// The days over which a cell is averaged: those of its type, or all.
+    /// The days over which a cell is averaged: those of its type or its day of the week, or all.
     fn days_of(&self, key: &str) -> f64 {
-        let column = self.columns.iter().position(|column| column == "day_type");
-        let own = column.and_then(|at| key.split(LABEL_END).nth(at));
-        self.day_types.iter().map(|kind| f64::from(own.is_none_or(|own| own == *kind))).sum()
+        let [kind, day_of_week] = ["day_type", "day_of_week"].map(|name| {
+            key.split(LABEL_END).nth(self.columns.iter().position(|column| column == name)?)
+        });
+        let is_averaged = |day: &(&&str, &String)| {
+            kind.is_none_or(|kind| kind == *day.0) && day_of_week.is_none_or(|label| label == day.1)
+        };
+        self.day_types.iter().zip(&self.days_of_week).filter(is_averaged).map(|_| 1.0).sum()
     }
 }
 
@@ -203,6 +212,7 @@ impl Counter<'_> {
             let label = match column.as_str() {
                 "day" => fact.day.map(|day| tally.dates[usize::from(day)].as_str()),
                 "day_type" => fact.day.map(|day| tally.day_types[usize::from(day)]),
+                "day_of_week" => fact.day.map(|day| tally.days_of_week[usize::from(day)].as_str()),
                 "hour" => fact.hour.map(|hour| tally.hours[usize::from(hour)].as_str()),
                 "daypart" => fact.hour.map(|hour| DAYPART_BY_HOUR.label(hour)),
                 name => look_up(replaced, name)

@@ -18,7 +18,7 @@ use publication::Manifest;
 use publication::dimension::Dimension;
 
 use super::{Break, Pair, Pairs, paired};
-use crate::calendar::measured_days;
+use crate::calendar::{divides_days, measured_days};
 use crate::estimate::{Answer, Estimate, State, bound_small_parts};
 use crate::estimator::Estimator;
 use crate::float;
@@ -59,7 +59,7 @@ impl Estimator<'_> {
                 / float(days.len().max(1))
         };
         let is_mean = request.measure.counted().over_days == OverDays::Mean;
-        let is_by_kind_of_day = is_mean && request.keys().any(|key| key == Dimension::DayType);
+        let is_by_kind_of_day = is_mean && request.keys().any(divides_days);
         if is_by_kind_of_day { 0.0 } else { (free_share(now) - free_share(before)).abs() }
     }
 

@@ -3,7 +3,7 @@
 //! From the table's earlier release, continued below its threshold; without one, from the forecast of its typical
 //! cell. A wrong guess costs accuracy and never privacy. Source: privacy model §13.
 
-use publication::dimension::{Codes, Dimension};
+use publication::dimension::{Codes, Dimension, Field};
 use publication::product::Properties;
 use publication::{Measure, View};
 use reference::Level;
@@ -263,6 +263,7 @@ impl Setting<'_> {
     fn listed(&self, dimension: Dimension) -> f64 {
         match dimension {
             Dimension::Day => 30.0,
+            _ if dimension.is_day_of_week() => 7.0,
             Dimension::Zone => 50.0,
             Dimension::Combination => 12.0,
             _ if dimension.is_second_site() => float(PAIRED_SITES),
@@ -281,7 +282,7 @@ impl Setting<'_> {
                     (listed.min(80.0), 0.3 * libm::log(listed.min(LARGE_SITES)))
                 }
                 Dimension::Mcc => (listed.min(8.0), 1.2),
-                Dimension::Day => (listed, 0.1),
+                _ if dimension.field() == Field::Day => (listed, 0.1),
                 _ => ((0.7 * listed).max(1.0), 0.5),
             };
         };

@@ -70,7 +70,13 @@ impl Known {
                 published.entry(row.level.as_str()).or_default().push((row, float(people.value)));
             }
         }
-        let kinds = if sheet.keys.contains(&Dimension::DayType) { 2.0 } else { 1.0 };
+        let kinds = if sheet.keys.contains(&Dimension::DayType) {
+            2.0
+        } else if sheet.keys.iter().any(|key| key.is_day_of_week()) {
+            7.0
+        } else {
+            1.0
+        };
         let days = float(manifest.days_loaded.unwrap_or(1)) / kinds;
         let tables = manifest.marginals.iter().map(|table| {
             let rows = published.get(table.name.as_str()).map_or(&[][..], Vec::as_slice);

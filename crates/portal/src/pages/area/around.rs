@@ -9,7 +9,8 @@ use publication::dimension::Dimension;
 use reference::{Level, OwnZone};
 use serde_json::json;
 
-use crate::brief::{Form, Panel, Question, Shelf, Subject};
+use crate::brief::Axis::Key;
+use crate::brief::{Form, Panel, Preset, Subject, Tables};
 use crate::map;
 use crate::pages::place::FIGURES;
 
@@ -17,8 +18,9 @@ use crate::pages::place::FIGURES;
 const ROWS: (usize, usize) = (4, 8);
 
 /// Some of the figures that lead a place's page. Each panel lists the area's own districts first, and names them in `more`.
-pub fn panels(shelf: &Shelf<'_>, zone: &OwnZone, most: usize) -> Result<Vec<Panel>> {
-    let (gazetteer, everybody) = (&shelf.visit.portal.gazetteer, Subject::everybody());
+pub fn panels(tables: &Tables<'_, '_>, zone: &OwnZone, most: usize) -> Result<Vec<Panel>> {
+    let shelf = tables.shelf;
+    let (gazetteer, everybody) = (&shelf.visit.portal.gazetteer, [Subject::everybody()]);
     let sectors = || zone.members().filter_map(|it| gazetteer.geography.sectors.get(it));
     let Some(middle) = crate::gazetteer::mean(sectors()) else { return Ok(Vec::new()) };
     let own: BTreeSet<&str> = sectors()
@@ -29,18 +31,18 @@ pub fn panels(shelf: &Shelf<'_>, zone: &OwnZone, most: usize) -> Result<Vec<Pane
     near.sort_by_key(|it| !own.contains(it));
     near.truncate(own.len().clamp(ROWS.0, ROWS.1));
     let mut panels: Vec<Panel> = Vec::new();
-    for question in FIGURES {
-        if panels.len() == most || panels.iter().any(|it| it.id == question.id) {
+    for preset in FIGURES {
+        if panels.len() == most || panels.iter().any(|it| it.id == preset.id) {
             continue;
         }
-        let by = &[Dimension::PresentIn, Dimension::District];
-        let Some(cut) = shelf.cut(&Question { by, ..question }, &everybody)? else { continue };
+        let by = &[Key(Dimension::PresentIn), Key(Dimension::District)];
+        let Some(view) = tables.view(&Preset { by, ..preset }, &everybody)? else { continue };
         let panel = shelf.among(
-            &cut,
+            &view.lines[0],
             &near,
-            Panel { more: json!({ "own": own }), ..cut.blank(question.id, Form::Bars) },
+            Panel { more: json!({ "own": own }), ..view.blank(preset.id, Form::Bars) },
         )?;
-        if panel.series.iter().flat_map(|series| &series.cells).any(|cell| cell.value.is_some()) {
+        if panel.has_figure() {
             panels.push(panel);
         }
     }

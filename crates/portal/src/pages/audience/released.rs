@@ -10,8 +10,9 @@ use publication::dimension::Dimension;
 
 use super::Row;
 use super::target::Target;
-use crate::brief::{Axis, Line, Panel, Question, Shelf, Subject, View};
+use crate::brief::{Axis, Line, Panel, Preset, Shelf, Subject, Tables, View};
 use crate::cells::Cell;
+use crate::subjects::Names;
 
 /// The release whose days a page is about.
 pub fn leading<'page>(shelf: &Shelf<'page>) -> Option<&'page Manifest> {
@@ -30,12 +31,16 @@ pub fn everybody(shelf: &Shelf<'_>) -> Result<Option<Request>> {
 /// A figure of each release that a page draws on, from which it takes its caveats and its citation.
 pub fn sources(shelf: &Shelf<'_>) -> Result<Vec<Panel>> {
     let (mut figures, everybody) = (Vec::new(), [Subject::everybody()]);
-    let sites = &[Dimension::Site, Dimension::Category, Dimension::Region][..];
-    for (measure, by) in
-        [(&AUDIENCE, sites), (&WEB_VISITS, sites), (&AUDIENCE, &[Dimension::Combination])]
-    {
+    let names = Names::new(shelf)?;
+    let tables = Tables::new(shelf, &names);
+    let sites = &[Dimension::Site, Dimension::Category, Dimension::Region].map(Axis::Key)[..];
+    for (measure, by) in [
+        (&AUDIENCE, sites),
+        (&WEB_VISITS, sites),
+        (&AUDIENCE, &[Axis::Key(Dimension::Combination)]),
+    ] {
         figures.extend(
-            shelf.ask(&Question { measures: &[measure], by, ..Question::PEOPLE }, &everybody)?,
+            tables.panel(&Preset { measures: &[measure], by, ..Preset::PEOPLE }, &everybody)?,
         );
     }
     let month = leading(shelf).map(|release| &release.period);

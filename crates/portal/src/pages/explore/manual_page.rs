@@ -7,7 +7,7 @@ use estimator::Measure;
 use estimator::measure::{self, Unit};
 use publication::dimension::Dimension;
 
-use super::wish::FAMILIES;
+use crate::brief::query::FAMILIES;
 
 const AGAIN: &str = "QUORATE_BLESS=1 cargo xtask test --in portal manual_page::";
 

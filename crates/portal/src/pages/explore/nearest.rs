@@ -6,12 +6,12 @@
 use error::Result;
 use estimator::measure::{DAILY_TRIPS, DAILY_VISITORS, PEOPLE, PRESENT, TRIPS, VISITORS};
 use estimator::{Form, Measure, State};
-use publication::dimension::{Dimension, bands, dayparts};
+use publication::dimension::Dimension;
 
 use super::fit::{Fitted, estimated, fit};
-use super::tables::Tables;
-use super::wish::{Condition, Wish, family_of};
-use crate::brief::{Axis, View};
+use crate::brief::query::{Query, family_of};
+use crate::brief::tables::Tables;
+use crate::brief::{Axis, Subject, View};
 
 pub const STAND_INS: [&Measure; 4] = [&DAILY_VISITORS, &VISITORS, &PRESENT, &PEOPLE];
 
@@ -35,28 +35,28 @@ pub fn hidden_share(view: &View<'_>) -> f64 {
 
 /// The first coarser view that hides less and, unless that hides nothing, the first that does.
 ///
-/// `asked` is the wish, if no table has it and `fitted` lacks some of its choices.
+/// `asked` is the query, if no table has it and `fitted` lacks some of its choices.
 pub fn nearest<'page>(
     tables: &Tables<'_, 'page>,
     fitted: &Fitted<'_>,
-    asked: Option<&Wish>,
+    asked: Option<&Query>,
 ) -> Result<Vec<Fitted<'page>>> {
     let (hidden, mut found) = (hidden_share(&fitted.view), Vec::new());
-    let mut candidates: Vec<(Wish, f64)> = asked
+    let mut candidates: Vec<(Query, f64)> = asked
         .into_iter()
         .flat_map(|asked| coarser(tables, asked))
-        .map(|wish| (wish, 1.0))
+        .map(|query| (query, 1.0))
         .collect();
     if hidden > 0.0 {
         candidates.extend(
-            coarser(tables, &fitted.wish)
+            coarser(tables, &fitted.query)
                 .into_iter()
-                .chain(shorter(&fitted.wish))
-                .map(|wish| (wish, hidden)),
+                .chain(shorter(&fitted.query))
+                .map(|query| (query, hidden)),
         );
     }
-    for (wish, to_beat) in candidates {
-        let coarser = estimated(tables, Wish { form: Form::Count, rival: None, ..wish })?;
+    for (query, to_beat) in candidates {
+        let coarser = estimated(tables, Query { form: Form::Count, rival: None, ..query })?;
         let share = if coarser.view.fields() == fitted.view.fields() {
             1.0
         } else {
@@ -71,53 +71,49 @@ pub fn nearest<'page>(
     Ok(found)
 }
 
-/// Wishes with all its breakdowns, the nearest first: with coarser labels, of related measures, and of the larger place.
-fn coarser(tables: &Tables<'_, '_>, wish: &Wish) -> Vec<Wish> {
-    let mut by_part_of_day = wish.clone();
+/// Queries with all its breakdowns, the nearest first: with coarser labels, of related measures, and of the larger place.
+fn coarser(tables: &Tables<'_, '_>, query: &Query) -> Vec<Query> {
+    let mut by_part_of_day = query.clone();
     for condition in
         by_part_of_day.conditions.iter_mut().filter(|condition| condition.key == Dimension::Hour)
     {
-        let hour = condition.first.parse().unwrap_or_default();
-        let part = bands::DAYPARTS.edges().iter().find(|(part, _)| dayparts::holds(part, hour));
-        let first = part.map(|(part, _)| (*part).to_owned()).unwrap_or_default();
-        *condition = Condition { key: Dimension::Daypart, first, last: String::new() };
+        condition.key = Dimension::Daypart;
+        condition.last.clear();
     }
-    let mut wishes = vec![wish.clone(), by_part_of_day.clone()];
-    for position in (0..wish.axes.len()).rev() {
-        by_part_of_day.axes[position] = coarser_axis(wish.axes[position]);
-        wishes.push(by_part_of_day.clone());
+    let mut queries = vec![query.clone(), by_part_of_day.clone()];
+    for position in (0..query.axes.len()).rev() {
+        by_part_of_day.axes[position] = coarser_axis(query.axes[position]);
+        queries.push(by_part_of_day.clone());
     }
-    let larger = with_larger_subjects(tables, wish);
-    let related = |wish: &Wish| {
-        wish.and_related()
+    let larger = with_larger_subjects(tables, query);
+    let related = |query: &Query| {
+        query
+            .and_related()
             .into_iter()
-            .filter(|other| is_of_people(wish.measure) && STAND_INS.contains(&other.measure))
+            .filter(|other| is_of_people(query.measure) && STAND_INS.contains(&other.measure))
     };
-    let mut all = wishes.clone();
-    all.extend(wishes.iter().flat_map(related));
+    let mut all = queries.clone();
+    all.extend(queries.iter().flat_map(related));
     all.extend(larger.iter().cloned().chain(larger.iter().flat_map(related)));
     all
 }
 
 /// The same of what its subjects lie in, such as the district of a town centre.
-pub fn with_larger_subjects(tables: &Tables<'_, '_>, wish: &Wish) -> Option<Wish> {
-    let anchors = wish
-        .subjects
-        .iter()
-        .filter_map(|subject| subject.anchors.iter().find(|anchor| anchor.is_wider));
+pub fn with_larger_subjects(tables: &Tables<'_, '_>, query: &Query) -> Option<Query> {
+    let anchors = query.subjects.iter().filter_map(Subject::wider);
     let larger = tables
         .names
         .read(&anchors.map(|anchor| anchor.label.token()).collect::<Vec<_>>().join(";"))
         .subjects;
-    (!larger.is_empty()).then(|| Wish { subjects: larger, ..wish.clone() })
+    (!larger.is_empty()).then(|| Query { subjects: larger, ..query.clone() })
 }
 
 /// For subjects that no table has: the nearest view with a figure of what they lie in.
 pub fn of_larger_place<'page>(
     tables: &Tables<'_, 'page>,
-    wish: &Wish,
+    query: &Query,
 ) -> Result<Option<Fitted<'page>>> {
-    let Some(larger) = with_larger_subjects(tables, wish) else { return Ok(None) };
+    let Some(larger) = with_larger_subjects(tables, query) else { return Ok(None) };
     match fit(tables, &larger, true)? {
         Some(hidden) if hidden.view.published().next().is_none() => {
             Ok(nearest(tables, &hidden, None)?.pop())
@@ -127,26 +123,26 @@ pub fn of_larger_place<'page>(
 }
 
 /// The same with a condition or a breakdown less, and with none.
-fn shorter(wish: &Wish) -> Vec<Wish> {
+fn shorter(query: &Query) -> Vec<Query> {
     let mut all = Vec::new();
-    for position in (0..wish.conditions.len())
-        .filter(|position| !Axis::Key(wish.conditions[*position].key).is_of_names())
+    for position in (0..query.conditions.len())
+        .filter(|position| !Axis::Key(query.conditions[*position].key).is_of_names())
     {
-        let mut fewer = wish.clone();
+        let mut fewer = query.clone();
         fewer.conditions.remove(position);
         all.push(fewer);
     }
     // Tables of all days together are coarser than those of an average day.
     all.extend(
-        (*wish.measure == DAILY_TRIPS)
-            .then(|| Wish { axes: wish.axes.clone(), ..wish.bare().of(&TRIPS) }),
+        (*query.measure == DAILY_TRIPS)
+            .then(|| Query { axes: query.axes.clone(), ..query.bare().of(&TRIPS) }),
     );
-    for position in (0..wish.axes.len()).rev() {
-        let mut fewer = wish.clone();
+    for position in (0..query.axes.len()).rev() {
+        let mut fewer = query.clone();
         fewer.axes.remove(position);
         all.push(fewer);
     }
-    all.push(wish.bare());
+    all.push(query.bare());
     all
 }
 

@@ -12,9 +12,9 @@ use serde_json::{Value, json};
 use super::fit::{Fitted, first_answered};
 use super::nearest::{STAND_INS, is_of_people};
 use super::question::Question;
-use super::tables::{Tables, direction_of};
-use super::wish::form_name;
-use super::wish::{Condition, End, FAMILIES, FORMS, Wish};
+use crate::brief::query::form_name;
+use crate::brief::query::{Condition, End, FAMILIES, FORMS, Query, USUAL};
+use crate::brief::tables::{Tables, direction_of};
 use crate::brief::{Axis, Label, Line, View, dates_of, is_end, week_from, whole_weeks};
 
 /// A key with more labels than this is typed, and not chosen from a list.
@@ -51,51 +51,39 @@ struct Narrowing {
 /// `asked` is what the address said, and `fitted` what is shown.
 pub fn form(
     tables: &Tables<'_, '_>,
-    asked: &Wish,
+    asked: &Query,
     fitted: Option<&Fitted<'_>>,
     may_ask: bool,
 ) -> Result<Value> {
-    let wish = fitted.map_or(asked, |fitted| &fitted.wish);
-    let (mut families, anytime) = (Vec::new(), Wish { when: When::Newest, ..wish.bare() });
-    for family in &FAMILIES {
-        let mut measures = Vec::new();
-        for measure in family.measures {
-            measures.extend(
-                (*measure == wish.measure || tables.answers(&anytime.of(measure))?)
-                    .then_some(measure.name),
-            );
-        }
-        families.extend(
-            (!measures.is_empty()).then(|| json!({ "name": family.name, "measures": measures })),
-        );
-    }
+    let query = fitted.map_or(asked, |fitted| &fitted.query);
+    let (usual, families) = measures(tables, query)?;
     // A choice that is only a question stays chosen, so that its price stays on the page.
     let is_priced =
-        may_ask && Question::of(tables.shelf, asked).is_some() && asked.measure == wish.measure;
-    let chosen = if is_priced { &asked.axes } else { &wish.axes };
+        may_ask && Question::of(tables.shelf, asked).is_some() && asked.measure == query.measure;
+    let chosen = if is_priced { &asked.axes } else { &query.axes };
     let when =
-        if is_priced && matches!(asked.when, When::Days(_)) { &asked.when } else { &wish.when };
+        if is_priced && matches!(asked.when, When::Days(_)) { &asked.when } else { &query.when };
     let mut breakdowns = Vec::new();
     for position in 0..=chosen.len().min(1) {
-        let before = Wish {
+        let before = Query {
             axes: chosen[..position].to_vec(),
             conditions: Vec::new(),
             when: when.clone(),
-            ..wish.clone()
+            ..query.clone()
         };
         breakdowns.push(json!({
-            "chosen": chosen.get(position).map(|axis| code_of(wish, *axis).name()),
+            "chosen": chosen.get(position).map(|axis| code_of(query, *axis).name()),
             "offered": breakdowns_after(tables, &before, may_ask)?,
         }));
     }
     let (mut days, mut months) =
-        (days_of(tables, wish.measure), tables.shelf.estimator.months(wish.measure));
+        (days_of(tables, query.measure), tables.shelf.estimator.months(query.measure));
     // A zone has no figures of the months before it was added.
-    if wish.subjects.iter().flat_map(|subject| &subject.anchors).any(|anchor| anchor.key.is_zone())
+    if query.subjects.iter().flat_map(|subject| &subject.anchors).any(|anchor| anchor.key.is_zone())
         && fitted.is_some()
     {
         months.retain(|month| {
-            tables.answers(&Wish { when: When::Month(*month), ..wish.bare() }).unwrap_or(true)
+            tables.answers(&Query { when: When::Month(*month), ..query.bare() }).unwrap_or(true)
         });
         days.retain(|day| months.iter().any(|month| month.contains(*day)));
     }
@@ -104,30 +92,30 @@ pub fn form(
         .into_iter()
         .map(|start| When::Days(week_from(start).collect()))
         .collect();
-    let on_a_day = Wish {
+    let on_a_day = Query {
         when: When::Days(days.last().copied().into_iter().collect()),
         conditions: Vec::new(),
-        ..wish.clone()
+        ..query.clone()
     };
     let has_dates = matches!(when, When::Days(_))
         || is_priced
         || first_answered(tables, on_a_day.and_related().into_iter())?.is_some();
-    let other = if let Some(Against::When(other)) = &wish.against { other } else { when };
+    let other = if let Some(Against::When(other)) = &query.against { other } else { when };
     let ends = |when: &When| {
         let measured: Vec<String> =
             dates_of(when).iter().filter(|day| days.contains(day)).map(Date::to_string).collect();
         json!({ "code": when.to_string(), "first": measured.first(), "last": measured.last() })
     };
     let mut form = json!({
-        "measure": wish.measure.name, "families": families, "breakdowns": breakdowns, "months": months,
+        "measure": query.measure.name, "usual": usual, "families": families, "breakdowns": breakdowns, "months": months,
         "weeks": weeks.iter().filter(|_| has_dates).map(When::to_string).collect::<Vec<_>>(),
         "days": days.iter().rev().filter(|_| has_dates).map(Date::to_string).collect::<Vec<_>>(),
         "period": ends(when), "other": ends(other), "is_of_days": matches!(when, When::Days(_)),
-        "directions": wish.is_of_flows().then(|| [End::From, End::To].map(|end| direction_of(wish.measure, end))),
-        "form": form_name(wish.form), "narrowings": [], "forms": [], "comparisons": [],
+        "directions": query.is_of_flows().then(|| [End::From, End::To].map(|end| direction_of(query.measure, end))),
+        "form": form_name(query.form), "narrowings": [], "forms": [], "comparisons": [],
     });
     if let Some(fitted) = fitted {
-        let mut narrowings = narrowings(tables, wish)?;
+        let mut narrowings = narrowings(tables, query)?;
         if is_priced {
             add_priced_narrowings(tables, asked, &mut narrowings);
         }
@@ -136,6 +124,27 @@ pub fn form(
             (json!(forms(tables, fitted)?), json!(comparisons(tables, fitted)?));
     }
     Ok(form)
+}
+
+/// The usual measures that the subjects have, with the chosen one; and the others by their families.
+fn measures(tables: &Tables<'_, '_>, query: &Query) -> Result<(Vec<&'static str>, Vec<Value>)> {
+    let anytime = Query { when: When::Newest, ..query.bare() };
+    let (mut usual, mut families) = (Vec::new(), Vec::new());
+    for family in &FAMILIES {
+        let mut others = Vec::new();
+        for measure in family.measures {
+            let is_chosen = *measure == query.measure;
+            if is_chosen || tables.answers(&anytime.of(measure))? {
+                let list =
+                    if is_chosen || USUAL.contains(measure) { &mut usual } else { &mut others };
+                list.push(measure.name);
+            }
+        }
+        families.extend(
+            (!others.is_empty()).then(|| json!({ "name": family.name, "measures": others })),
+        );
+    }
+    Ok((usual, families))
 }
 
 fn days_of(tables: &Tables<'_, '_>, measure: &Measure) -> BTreeSet<Date> {
@@ -147,61 +156,64 @@ fn days_of(tables: &Tables<'_, '_>, measure: &Measure) -> BTreeSet<Date> {
 }
 
 /// The one axis that the form has for several keys which mean the same to a reader.
-fn code_of(wish: &Wish, axis: Axis) -> Axis {
+fn code_of(query: &Query, axis: Axis) -> Axis {
     Axis::Key(match axis.key() {
-        Some(key) if wish.is_of_flows() && is_end(key) => Dimension::Destination,
+        Some(key) if query.is_of_flows() && is_end(key) => Dimension::Destination,
         Some(Dimension::Gender) => Dimension::GenderPlus,
         Some(Dimension::ZoneSegment) => Dimension::Segment,
-        _ => return axis,
+        _ => return axis.plain(),
     })
 }
 
-fn word_of(wish: &Wish, axis: Axis) -> &'static str {
-    if wish.is_of_flows() && axis == Axis::Key(Dimension::Destination) {
+fn word_of(query: &Query, axis: Axis) -> &'static str {
+    if query.is_of_flows() && axis == Axis::Key(Dimension::Destination) {
         "other_end"
     } else {
         axis.name()
     }
 }
 
-fn axes(wish: &Wish) -> impl Iterator<Item = Axis> {
+fn axes(query: &Query) -> impl Iterator<Item = Axis> {
     let mut all: Vec<Axis> =
         Axis::DERIVED.into_iter().chain(dimension::ALL.map(Axis::Key)).collect();
     all.sort_by_key(|axis| (!axis.is_of_time(), axis.is_of_names()));
     // A single place is not broken down by places of its kind.
     let is_subject = |axis: &Axis| {
         let is_single = |subject: &crate::brief::Subject| {
-            let mut anchors = subject
-                .anchors
-                .iter()
-                .filter_map(|anchor| super::tables::filter_of(wish.measure, anchor, End::From));
+            let mut anchors = subject.anchors.iter().filter_map(|anchor| {
+                crate::brief::tables::filter_of(query.measure, anchor, End::From)
+            });
             anchors.any(|filter| Some(filter.key) == axis.key() && filter.labels.len() == 1)
         };
-        !wish.subjects.is_empty() && !wish.is_of_flows() && wish.subjects.iter().all(is_single)
+        !query.subjects.is_empty() && !query.is_of_flows() && query.subjects.iter().all(is_single)
     };
     all.into_iter().filter(move |axis| {
-        code_of(wish, *axis) == *axis
-            && wish.axes.iter().all(|other| code_of(wish, *other) != *axis)
+        code_of(query, *axis) == *axis
+            && query.axes.iter().all(|other| code_of(query, *other) != *axis)
             && !is_subject(axis)
     })
 }
 
-fn breakdowns_after(tables: &Tables<'_, '_>, wish: &Wish, may_ask: bool) -> Result<Vec<Breakdown>> {
+fn breakdowns_after(
+    tables: &Tables<'_, '_>,
+    query: &Query,
+    may_ask: bool,
+) -> Result<Vec<Breakdown>> {
     let (mut offered, has_weeks) = (
         Vec::new(),
-        !whole_weeks(&days_of(tables, wish.measure), tables.shelf.calendar()).is_empty(),
+        !whole_weeks(&days_of(tables, query.measure), tables.shelf.calendar()).is_empty(),
     );
     let larger =
-        super::nearest::with_larger_subjects(tables, wish).filter(|_| is_of_people(wish.measure));
-    for axis in axes(wish).filter(|axis| *axis != Axis::Week || has_weeks) {
-        let longer = wish.by(axis);
+        super::nearest::with_larger_subjects(tables, query).filter(|_| is_of_people(query.measure));
+    for axis in axes(query).filter(|axis| *axis != Axis::Week || has_weeks) {
+        let longer = query.by(axis);
         let found = first_answered(tables, longer.and_related().into_iter())?
             .map(|answered| answered.measure.name);
         let is_priced = found.is_none()
             && may_ask
             && axis.key().is_some()
             && Question::of(tables.shelf, &longer).is_some();
-        let measure = found.filter(|name| *name != wish.measure.name);
+        let measure = found.filter(|name| *name != query.measure.name);
         let of_larger = larger
             .iter()
             .flat_map(|larger| larger.by(axis).and_related())
@@ -212,7 +224,7 @@ fn breakdowns_after(tables: &Tables<'_, '_>, wish: &Wish, may_ask: bool) -> Resu
             && first_answered(tables, of_larger)?.is_some();
         offered.extend((found.is_some() || is_priced || is_of_larger).then(|| Breakdown {
             code: axis.name(),
-            word: word_of(wish, axis),
+            word: word_of(query, axis),
             measure,
             is_priced,
             is_of_larger,
@@ -221,17 +233,17 @@ fn breakdowns_after(tables: &Tables<'_, '_>, wish: &Wish, may_ask: bool) -> Resu
     Ok(offered)
 }
 
-fn narrowings(tables: &Tables<'_, '_>, wish: &Wish) -> Result<Vec<Narrowing>> {
+fn narrowings(tables: &Tables<'_, '_>, query: &Query) -> Result<Vec<Narrowing>> {
     let mut all = Vec::new();
-    let shown = tables.lead(wish)?.map(|served| served.line.at).unwrap_or_default();
-    let is_free = |key: &Dimension| {
-        *key != Dimension::Day && wish.axes.iter().all(|axis| !axis.needs().contains(key))
-    };
-    for key in axes(wish).filter_map(Axis::key).filter(is_free) {
-        let is_key = |other: Dimension| code_of(wish, Axis::Key(other)) == Axis::Key(key);
+    let shown = tables.lead(query)?.map(|served| served.line.at).unwrap_or_default();
+    let is_free =
+        |key: &Dimension| *key != Dimension::Day && query.axes.iter().all(|axis| !axis.spans(*key));
+    let keys = Dimension::DAY_OF_WEEK.into_iter().chain(axes(query).filter_map(Axis::key));
+    for key in keys.filter(is_free) {
+        let is_key = |other: Dimension| code_of(query, Axis::Key(other)) == Axis::Key(key).plain();
         let (chosen, others): (Vec<Condition>, Vec<Condition>) =
-            wish.conditions.iter().cloned().partition(|condition| is_key(condition.key));
-        let mut confined = Wish { conditions: others, ..wish.clone() };
+            query.conditions.iter().cloned().partition(|condition| is_key(condition.key));
+        let mut confined = Query { conditions: others, ..query.clone() };
         let is_needed = tables
             .lead(&confined)?
             .is_none_or(|served| served.line.at.iter().any(|(fixed, _)| is_key(*fixed)));
@@ -242,8 +254,8 @@ fn narrowings(tables: &Tables<'_, '_>, wish: &Wish) -> Result<Vec<Narrowing>> {
         };
         // Places and sites are typed into the first field.
         if chosen.is_empty()
-            && !wish.is_of_flows()
-            && (wish.measure.subjects.contains(&key) || is_end(key))
+            && !query.is_of_flows()
+            && (query.measure.subjects.contains(&key) || is_end(key))
         {
             continue;
         }
@@ -256,14 +268,14 @@ fn narrowings(tables: &Tables<'_, '_>, wish: &Wish) -> Result<Vec<Narrowing>> {
             && !first.trim_end_matches('+').contains('+');
         all.push(Narrowing {
             key: key.name(),
-            word: word_of(wish, Axis::Key(key)),
+            word: word_of(query, Axis::Key(key)),
             first: chosen
                 .first()
                 .filter(|_| !is_listed)
                 .map_or(first, |condition| &condition.first)
                 .to_owned(),
             last: last.to_owned(),
-            has_span: wish.measure.adds_over(in_table) && !is_of_names && labels.len() > 3,
+            has_span: query.measure.adds_over(in_table) && !is_of_names && labels.len() > 3,
             labels: is_listed
                 .then(|| labels.iter().map(|label| tables.shelf.label(in_table, label)).collect()),
             is_needed,
@@ -274,7 +286,7 @@ fn narrowings(tables: &Tables<'_, '_>, wish: &Wish) -> Result<Vec<Narrowing>> {
 
 /// Where only a question answers, its form has the conditions of questions, and none that the nearest table assumes.
 /// Dates get them too, since hardly any table divides a date.
-fn add_priced_narrowings(tables: &Tables<'_, '_>, asked: &Wish, narrowings: &mut Vec<Narrowing>) {
+fn add_priced_narrowings(tables: &Tables<'_, '_>, asked: &Query, narrowings: &mut Vec<Narrowing>) {
     let is_released = tables.answers(asked).unwrap_or(true);
     if is_released && !matches!(asked.when, When::Days(_)) {
         return;
@@ -342,7 +354,7 @@ fn sample<'page>(
 fn forms(tables: &Tables<'_, '_>, fitted: &Fitted<'_>) -> Result<Vec<&'static str>> {
     let mut offered = Vec::new();
     for (name, form) in FORMS {
-        let is_offered = [Form::Count, fitted.wish.form].contains(&form)
+        let is_offered = [Form::Count, fitted.query.form].contains(&form)
             || sample(tables, &fitted.view, |request| request.in_form(form))?
                 .published()
                 .next()
@@ -358,6 +370,6 @@ fn comparisons(tables: &Tables<'_, '_>, fitted: &Fitted<'_>) -> Result<Vec<&'sta
         let compared = sample(tables, &fitted.view, |request| request.against(against.clone()))?;
         offered.extend(compared.against.is_some().then_some(name));
     }
-    offered.extend((!fitted.wish.subjects.is_empty()).then_some("place"));
+    offered.extend((!fitted.query.subjects.is_empty()).then_some("place"));
     Ok(offered)
 }

@@ -1,4 +1,4 @@
-//! What no release has of a wish, as a charged question. A question counts different people, whatever the measure was.
+//! What no release has of a query, as a charged question. A question counts different people, whatever the measure was.
 
 use std::collections::BTreeSet;
 
@@ -14,8 +14,8 @@ use publication::{Manifest, View as SqlView};
 use query::view::Meaning;
 
 use super::fit::{Dropped, Fitted};
-use super::tables::{Lines, SIDE_BY_SIDE, direction_of, filter_of, key_among};
-use super::wish::{Condition, End, Wish, family_of, form_name};
+use crate::brief::query::{Condition, End, Query, family_of, form_name};
+use crate::brief::tables::{Lines, SIDE_BY_SIDE, direction_of, filter_of, key_among};
 use crate::brief::{Axis, Entry, Label, Line, Shelf, Subject, View, dates_of, other_period};
 use crate::pages::audience::question::{Counts, Statement, one_of};
 use crate::pages::shown;
@@ -23,12 +23,12 @@ use crate::subjects::Names;
 
 pub struct Question<'page> {
     /// With the measure and the breakdowns of the question.
-    wish: Wish,
+    query: Query,
     /// One for each `SELECT`.
     lines: Vec<Line>,
     /// The code of a row, and the text from `FROM` on.
     selects: Vec<[String; 2]>,
-    /// The period of the wish, and perhaps the one that it is compared with.
+    /// The period of the query, and perhaps the one that it is compared with.
     periods: Vec<CountedDays<'page>>,
 }
 
@@ -78,44 +78,46 @@ impl<'page> CountedDays<'page> {
 
 impl<'page> Question<'page> {
     /// None if SQL has no such view or column, or the days lie in two months.
-    pub fn of(shelf: &Shelf<'page>, wish: &Wish) -> Option<Self> {
-        if [&COMMUTERS, &LOCAL_AUDIENCE, &SHARED_AUDIENCE, &SHARED_PEOPLE].contains(&wish.measure) {
+    pub fn of(shelf: &Shelf<'page>, query: &Query) -> Option<Self> {
+        if [&COMMUTERS, &LOCAL_AUDIENCE, &SHARED_AUDIENCE, &SHARED_PEOPLE].contains(&query.measure)
+        {
             return None;
         }
         let measure = COUNTED
             .into_iter()
-            .find(|of_people| family_of(wish.measure).measures.contains(of_people))?;
-        if wish.subjects.len() > SIDE_BY_SIDE {
+            .find(|of_people| family_of(query.measure).measures.contains(of_people))?;
+        if query.subjects.len() > SIDE_BY_SIDE {
             return None;
         }
-        let period = CountedDays::of(shelf, measure, &wish.when)?;
-        let other = wish.against.as_ref().and_then(|against| period.other(shelf, measure, against));
+        let period = CountedDays::of(shelf, measure, &query.when)?;
+        let other =
+            query.against.as_ref().and_then(|against| period.other(shelf, measure, against));
         let by_date =
             |axis: &Axis| if *axis == Axis::Weekday { Axis::Key(Dimension::Day) } else { *axis };
         // The form sends the kind of day that a month's table needed. Chosen dates have their own kinds.
         let is_meant = |condition: &&Condition| {
-            condition.key != Dimension::DayType || !matches!(wish.when, When::Days(_))
+            condition.key != Dimension::DayType || !matches!(query.when, When::Days(_))
         };
-        let wish = Wish {
+        let query = Query {
             when: period.when.clone(),
-            subjects: wish.subjects.iter().chain(&wish.rival).cloned().collect(),
-            axes: wish.axes.iter().map(by_date).collect(),
-            conditions: wish.conditions.iter().filter(is_meant).cloned().collect(),
-            ..wish.bare().of(measure)
+            subjects: query.subjects.iter().chain(&query.rival).cloned().collect(),
+            axes: query.axes.iter().map(by_date).collect(),
+            conditions: query.conditions.iter().filter(is_meant).cloned().collect(),
+            ..query.bare().of(measure)
         };
         // Two periods have no date in common.
-        let other = other.filter(|_| !wish.axes.contains(&Axis::Key(Dimension::Day)));
+        let other = other.filter(|_| !query.axes.contains(&Axis::Key(Dimension::Day)));
         let periods: Vec<CountedDays<'page>> = [period].into_iter().chain(other).collect();
         let mut question = Self {
-            wish: wish.clone(),
+            query: query.clone(),
             lines: Vec::new(),
             selects: Vec::new(),
             periods: periods.clone(),
         };
         let subjects =
-            wish.subjects.iter().map(Some).chain(wish.subjects.is_empty().then_some(None));
+            query.subjects.iter().map(Some).chain(query.subjects.is_empty().then_some(None));
         for (position, subject) in subjects.enumerate() {
-            for end in if wish.is_of_flows() { wish.ends } else { &[End::From] } {
+            for end in if query.is_of_flows() { query.ends } else { &[End::From] } {
                 for period in &periods {
                     question.add(shelf, position, subject, *end, period)?;
                 }
@@ -124,12 +126,12 @@ impl<'page> Question<'page> {
         Some(question)
     }
 
-    /// The choices of a wish that its answer lacks.
-    pub fn dropped(&self, wish: &Wish) -> Vec<Dropped> {
-        let comparison = (wish.against.is_some() && self.periods.len() == 1)
+    /// The choices of a query that its answer lacks.
+    pub fn dropped(&self, query: &Query) -> Vec<Dropped> {
+        let comparison = (query.against.is_some() && self.periods.len() == 1)
             .then_some(Dropped { section: "explore", code: "this_comparison" });
-        let form = (wish.form != Form::Count)
-            .then(|| Dropped { section: "form", code: form_name(wish.form) });
+        let form = (query.form != Form::Count)
+            .then(|| Dropped { section: "form", code: form_name(query.form) });
         comparison.into_iter().chain(form).collect()
     }
 
@@ -149,7 +151,7 @@ impl<'page> Question<'page> {
         end: End,
         period: &CountedDays<'_>,
     ) -> Option<()> {
-        let (wish, measure) = (&self.wish, self.wish.measure);
+        let (query, measure) = (&self.query, self.query.measure);
         let anchor = subject.and_then(|subject| subject.anchors.first());
         let filter = match anchor {
             Some(anchor) => Some(filter_of(measure, anchor, end)?),
@@ -174,12 +176,12 @@ impl<'page> Question<'page> {
         let (keys, names): (Vec<Dimension>, Vec<String>) = columns.unzip();
         let column =
             |key: Dimension| Some(names[keys.iter().position(|other| *other == key)?].clone());
-        let near_end = filter.as_ref().map(|filter| filter.key).filter(|_| wish.is_of_flows());
+        let near_end = filter.as_ref().map(|filter| filter.key).filter(|_| query.is_of_flows());
         let in_view =
             |key: Dimension| key_among(&keys, key, near_end).filter(|key| is_asked_for(*key));
 
         let by: Vec<Dimension> =
-            wish.axes.iter().map(|axis| in_view(axis.key()?)).collect::<Option<_>>()?;
+            query.axes.iter().map(|axis| in_view(axis.key()?)).collect::<Option<_>>()?;
         let mut line = Line::new(
             Request::new(measure).during(period.when.clone()),
             by.iter().copied().map(Axis::Key),
@@ -187,7 +189,7 @@ impl<'page> Question<'page> {
         (line.series.subject, line.series.about) =
             (position, anchor.map(|anchor| anchor.label.clone()));
         let direction =
-            wish.is_of_flows().then(|| Label::plain("direction", direction_of(measure, end)));
+            query.is_of_flows().then(|| Label::plain("direction", direction_of(measure, end)));
         let named_period =
             (self.periods.len() > 1).then(|| Label::plain("period", &period.when.to_string()));
         line.series.part = Label::chain(direction.into_iter().chain(named_period));
@@ -204,7 +206,7 @@ impl<'page> Question<'page> {
         } else if view == SqlView::ZonePresence {
             conditions.push(one_of("r.segment", &publication::dimension::bands::STAYERS));
         }
-        for condition in &wish.conditions {
+        for condition in &query.conditions {
             let key = in_view(condition.key)
                 .filter(|key| condition.last.is_empty() || listed(*key).is_some())?;
             let (labels, shown) = labels_of(shelf, key, condition)?;
@@ -274,12 +276,12 @@ impl<'page> Question<'page> {
             labelled.map(|(key, label)| (rank((key, label)), label.clone())).collect::<Vec<_>>()
         });
         let view = View { lines: self.lines, entries, ..View::default() };
-        Ok(Fitted { wish: self.wish, view, subjects: Lines::default(), dropped: Vec::new() })
+        Ok(Fitted { query: self.query, view, subjects: Lines::default(), dropped: Vec::new() })
     }
 
     /// The share of the month in which the masts of a line's place were out, as its releases say of hidden figures too.
     fn outage_of(&self, shelf: &Shelf<'_>, line: &Line) -> Result<Option<f64>> {
-        let subject = self.wish.subjects.get(line.series.subject);
+        let subject = self.query.subjects.get(line.series.subject);
         let anchor = subject.and_then(|subject| subject.anchors.first());
         let mut outage = None;
         for measure in [&VISITORS, &PEOPLE] {

@@ -10,8 +10,8 @@ use publication::pools::is_pool;
 use serde_json::json;
 
 use super::fit::Fitted;
-use super::tables::SIDE_BY_SIDE;
-use super::wish::form_name;
+use crate::brief::query::form_name;
+use crate::brief::tables::SIDE_BY_SIDE;
 use crate::brief::{
     Axis, Entry, Form, Label, Line, Panel, Pivot, Shelf, View, is_end, wants_all_numbers,
 };
@@ -53,9 +53,9 @@ pub fn is_long_list(view: &View<'_>) -> bool {
 }
 
 fn blank(fitted: &Fitted<'_>, view: &View<'_>, id: &'static str) -> Panel {
-    let (wish, axes) = (&fitted.wish, view.lines.first().map_or(&[][..], |line| &line.axes));
+    let (query, axes) = (&fitted.query, view.lines.first().map_or(&[][..], |line| &line.axes));
     let is_cut = axes.iter().any(|axis| axis.key().is_none());
-    let against = view.against.as_ref().map(|other| match (&wish.rival, &wish.against) {
+    let against = view.against.as_ref().map(|other| match (&query.rival, &query.against) {
         (Some(rival), _) => rival.label.clone(),
         (_, Some(Against::When(when))) => Label::plain("period", &when.to_string()),
         (_, Some(Against::Before)) if is_cut => Label::plain("against", "before"),
@@ -63,19 +63,23 @@ fn blank(fitted: &Fitted<'_>, view: &View<'_>, id: &'static str) -> Panel {
         _ => Label::plain("period", other),
     });
     let axis_name = |axis: &Axis| {
-        if wish.is_of_flows() && axis.key().is_some_and(is_end) { "other_end" } else { axis.name() }
+        if query.is_of_flows() && axis.key().is_some_and(is_end) {
+            "other_end"
+        } else {
+            axis.name()
+        }
     };
     let divided =
         view.lines.first().and_then(|line| line.broken_down(line.request.clone())?.by.pop());
     Panel {
         id,
-        measure: wish.measure.name,
+        measure: query.measure.name,
         words: "estimate",
         expressed_as: view.lines.first().map_or("count", |line| form_name(line.request.form)),
         divided_by: divided.map_or("", |key| axis_name(&Axis::Key(key))),
         axes: axes.iter().map(axis_name).collect(),
         period: (!axes.iter().any(|axis| axis.is_of_periods()))
-            .then(|| Label::plain("period", &wish.when.to_string())),
+            .then(|| Label::plain("period", &query.when.to_string())),
         against,
         also_from: view.releases.iter().map(|release| crate::brief::origin(release)).collect(),
         ..Panel::default()
@@ -153,9 +157,18 @@ pub fn panel<'page>(
         if is_of_names { "largest" } else { "listed" },
     );
     sort(&mut panel, order);
-    add_findings(&mut panel);
+    // Several times of the day on each of several days are best seen as shades.
+    let is_grid = axes.len() == 2
+        && axes.iter().all(|axis| axis.is_of_time())
+        && !pivot.has_subjects_in_rows
+        && panel.series.len() > 2;
+    if is_grid {
+        panel.note_highest_cell();
+    } else {
+        add_findings(&mut panel);
+    }
 
-    let pools = match &fitted.wish.subjects[..] {
+    let pools = match &fitted.query.subjects[..] {
         [subject] if is_of_names => view.pools_around(shelf, &subject.label.code)?,
         _ => PoolMembers::default(),
     };
@@ -173,7 +186,7 @@ pub fn panel<'page>(
     let mut shows = vec!["chart", "table", "map"];
     shows.retain(|show| {
         (*show != "map" || map.is_some())
-            && (*show != "chart" || panel.series.len() <= SIDE_BY_SIDE || is_of_pairs)
+            && (*show != "chart" || panel.series.len() <= SIDE_BY_SIDE || is_of_pairs || is_grid)
     });
     let show = crate::pages::shown::chosen(&shows, display.show, "");
     panel.form = match show {
@@ -181,13 +194,14 @@ pub fn panel<'page>(
         _ if view.published().next().is_none() => Form::Table,
         "map" => Form::Map,
         "table" => Form::Table,
+        _ if is_grid => Form::Matrix,
         _ if !is_over_time => Form::Bars,
         _ if panel.rows.len() * panel.series.len() > 35 || panel.by == "hour" => Form::Lines,
         _ => Form::Columns,
     };
     panel.more = json!({});
     if let Some(mut map) = map.filter(|_| show == "map") {
-        let chosen = fitted.wish.subjects.iter().take(SIDE_BY_SIDE);
+        let chosen = fitted.query.subjects.iter().take(SIDE_BY_SIDE);
         map.chosen = chosen.map(|subject| subject.label.code.clone()).collect();
         map.is_catchment = true;
         panel.show_map(map, &shelf.visit.portal.gazetteer);
@@ -278,11 +292,11 @@ pub fn totals(shelf: &Shelf<'_>, fitted: &Fitted<'_>) -> Result<Vec<Panel>> {
     )];
 
     let other_end =
-        first.axes[0].key().filter(|key| is_end(*key) && fitted.wish.measure.adds_over(*key));
-    if fitted.wish.is_of_flows()
+        first.axes[0].key().filter(|key| is_end(*key) && fitted.query.measure.adds_over(*key));
+    if fitted.query.is_of_flows()
         && first.axes.len() == 1
         && other_end.is_some()
-        && fitted.wish.form == estimator::Form::Count
+        && fitted.query.form == estimator::Form::Count
     {
         let crossing = |(position, line): (usize, &Line)| {
             let inside = &line.request.filters.first()?.labels;

@@ -3,18 +3,28 @@
 use estimator::measure::{DAILY_VISITORS, VISITORS, VISITS};
 use publication::dimension::Dimension;
 
-use crate::brief::{Form, Question};
+use crate::brief::Axis::{self, Key};
+use crate::brief::{Form, Preset};
 
-pub const FOOTFALL: Question<'_> =
-    Question { id: "footfall", measures: &[&DAILY_VISITORS], ..Question::PEOPLE };
+pub const FOOTFALL: Preset<'_> =
+    Preset { id: "footfall", measures: &[&DAILY_VISITORS], ..Preset::PEOPLE };
 
-pub const DIFFERENT: Question<'_> =
-    Question { id: "non_residents", measures: &[&VISITORS], ..FOOTFALL };
+pub const DIFFERENT: Preset<'_> =
+    Preset { id: "non_residents", measures: &[&VISITORS], ..FOOTFALL };
 
-pub const DAYS: Question<'_> = Question {
+pub const DAYS: Preset<'_> = Preset {
     id: "footfall_days",
     form: Form::Columns,
     measures: &[&VISITS],
-    by: &[Dimension::Day],
+    by: &[Key(Dimension::Day)],
+    ..FOOTFALL
+};
+
+/// The days of the week by the parts of the day.
+pub const TIMES: Preset<'_> = Preset {
+    id: "times",
+    form: Form::Matrix,
+    by: &[Axis::Weekday],
+    and: Some(Key(Dimension::Daypart)),
     ..FOOTFALL
 };

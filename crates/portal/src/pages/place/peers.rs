@@ -8,7 +8,7 @@ use publication::dimension::Dimension;
 use serde_json::json;
 
 use super::everybody::RESIDENTS;
-use crate::brief::{Cut, Form, Panel, Question, Shelf, Subject};
+use crate::brief::{Axis, Form, Line, Panel, Preset, Subject, Tables, View};
 
 /// The most places of a ranking.
 const PEERS: usize = 10;
@@ -17,34 +17,30 @@ const PEERS: usize = 10;
 const SIZE_RATIO_MAX: f64 = 2.0;
 
 /// `footfall` is that of the place; `None` if the reader sees no place to rank it against.
-pub fn panel(shelf: &Shelf<'_>, footfall: &Cut<'_>) -> Result<Option<Panel>> {
-    let single = footfall.anchor.and_then(|anchor| Some((anchor, anchor.code()?)));
-    let Some((place, code)) = single else { return Ok(None) };
-    let Some(mut cut) =
-        shelf.run(footfall.request.without(|key| key == place.key).by(place.key))?
-    else {
-        return Ok(None);
-    };
-    cut.estimates.retain(|estimate| estimate.value().is_some());
-    let by =
-        [if place.key == Dimension::PresentLad { Dimension::Lad } else { Dimension::District }];
-    let everybody = Subject::everybody();
-    let residents =
-        shelf.cut(&Question { by: &by, ..RESIDENTS }, &everybody)?.filter(|_| !place.key.is_zone());
+pub fn panel(tables: &Tables<'_, '_>, footfall: &Line) -> Result<Option<Panel>> {
+    let single = footfall.subject().filter(|place| place.labels.len() == 1);
+    let Some((place, of_all)) = single.zip(footfall.among_its_kind()) else { return Ok(None) };
+    let (shelf, code) = (tables.shelf, place.labels[0].as_str());
+    let view = View::of(shelf, [of_all])?;
+    let published: Vec<Estimate> = view.published().map(|entry| entry.estimate.clone()).collect();
+    let home =
+        if place.key == Dimension::PresentLad { Dimension::Lad } else { Dimension::District };
+    let residents = tables
+        .view(&Preset { by: &[Axis::Key(home)], ..RESIDENTS }, &[Subject::everybody()])?
+        .filter(|_| !place.key.is_zone());
     let sizes = residents
         .iter()
-        .flat_map(|cut| &cut.estimates)
-        .filter_map(|size| Some((size.labels[0].as_str(), size.value()?)));
-    let codes: Vec<&str> =
-        cut.estimates.iter().map(|estimate| estimate.labels[0].as_str()).collect();
+        .flat_map(|residents| &residents.entries)
+        .filter_map(|size| Some((size.estimate.labels[0].as_str(), size.estimate.value()?)));
+    let codes: Vec<&str> = published.iter().map(|estimate| estimate.labels[0].as_str()).collect();
     let similar = similar(code, &codes, &sizes.collect());
     let are_similar = similar.is_some();
     // Without them, as for own zones, it ranks among all of its kind.
     let mut peers: Vec<Estimate> = match similar {
         Some(positions) => {
-            positions.into_iter().map(|position| cut.estimates[position].clone()).collect()
+            positions.into_iter().map(|position| published[position].clone()).collect()
         }
-        None => cut.estimates.clone(),
+        None => published.clone(),
     };
     peers.sort_by(|first, second| {
         second.value().unwrap_or_default().total_cmp(&first.value().unwrap_or_default())
@@ -58,7 +54,8 @@ pub fn panel(shelf: &Shelf<'_>, footfall: &Cut<'_>) -> Result<Option<Panel>> {
     });
     let shown = peers.iter().skip(rank.rank.saturating_sub(PEERS)).take(PEERS);
     let shown: Vec<&str> = shown.map(|peer| peer.labels[0].as_str()).collect();
-    let mut panel = shelf.among(&cut, &shown, Panel { more, ..cut.blank("peers", Form::Bars) })?;
+    let mut panel =
+        shelf.among(&view.lines[0], &shown, Panel { more, ..view.blank("peers", Form::Bars) })?;
     panel.explorer.retain(|(field, _)| *field != "by");
     panel.explorer.push(("of", shown.join("; ")));
     Ok(Some(panel))

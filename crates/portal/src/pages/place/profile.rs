@@ -6,47 +6,48 @@ use estimator::{Estimate, finding};
 use publication::dimension::Dimension;
 use serde_json::{Value, json};
 
-use crate::brief::{Form, Panel, Question, Shelf, Subject};
+use crate::brief::Axis::Key;
+use crate::brief::{Form, Panel, Preset, Subject, Tables};
 use crate::cells::Cell;
 
-const PROFILE: Question<'_> = Question {
-    form: Form::Bars,
-    measures: &[&VISITORS],
-    prefers_shares: true,
-    may_widen: true,
-    ..Question::PEOPLE
-};
+const PROFILE: Preset<'_> =
+    Preset { form: Form::Bars, measures: &[&VISITORS], prefers_shares: true, ..Preset::PEOPLE };
 
-const SHARES: [Question<'_>; 4] = [
-    Question { id: "footfall_age", by: &[Dimension::AgeBand], ..PROFILE },
-    Question { id: "footfall_gender", by: &[Dimension::GenderPlus, Dimension::Gender], ..PROFILE },
-    Question {
+pub const AGE: Preset<'_> =
+    Preset { id: "footfall_age", by: &[Key(Dimension::AgeBand)], ..PROFILE };
+pub const GENDER: Preset<'_> =
+    Preset { id: "footfall_gender", by: &[Key(Dimension::GenderPlus)], ..PROFILE };
+
+const SHARES: [Preset<'_>; 4] = [
+    AGE,
+    GENDER,
+    Preset {
         id: "footfall_dwell",
-        by: &[Dimension::Dwell],
+        by: &[Key(Dimension::Dwell)],
         measures: &[&DAILY_VISITORS, &VISITORS],
         ..PROFILE
     },
-    Question { id: "footfall_frequency", by: &[Dimension::VisitFrequency], ..PROFILE },
+    Preset { id: "footfall_frequency", by: &[Key(Dimension::VisitFrequency)], ..PROFILE },
 ];
 
-const ROLES: Question<'_> = Question {
+const ROLES: Preset<'_> = Preset {
     id: "roles",
-    by: &[Dimension::Segment, Dimension::ZoneSegment],
+    by: &[Key(Dimension::Segment)],
     measures: &[&STAYS, &PEOPLE],
     prefers_shares: false,
     ..PROFILE
 };
 
-pub fn panels(shelf: &Shelf<'_>, subjects: &[Subject]) -> Result<Vec<Panel>> {
+pub fn panels(tables: &Tables<'_, '_>, subjects: &[Subject]) -> Result<Vec<Panel>> {
     let mut panels = Vec::new();
-    for question in &SHARES {
-        let Some(mut panel) = shelf.ask(question, subjects)? else { continue };
+    for preset in &SHARES {
+        let Some(mut panel) = tables.panel(preset, subjects)? else { continue };
         if let ([series], "visitor_share", 1) = (&panel.series[..], panel.measure, subjects.len()) {
             panel.more = findings(panel.by, &series.estimates);
         }
         panels.push(panel);
     }
-    if let Some(mut roles) = shelf.ask(&ROLES, subjects)? {
+    if let Some(mut roles) = tables.panel(&ROLES, subjects)? {
         roles.retain(|it| it.code != publication::dimension::bands::PASSER);
         panels.push(roles);
     }

@@ -6,43 +6,39 @@ use estimator::measure::{
 };
 use publication::dimension::Dimension;
 
-use crate::brief::{Form, Panel, Question, Shelf, Subject};
+use crate::brief::Axis::{self, Key};
+use crate::brief::{Form, Panel, Preset, Subject, Tables};
 
-/// The default tables are by local authority, so a district shows those of its authority, and says so.
-const TOTAL: Question<'_> = Question { may_widen: true, ..Question::PEOPLE };
-const OF_GUESTS: Question<'_> = Question { measures: &[&OVERNIGHT_VISITORS], ..TOTAL };
+const TOTAL: Preset<'_> = Preset::PEOPLE;
+const OF_GUESTS: Preset<'_> = Preset { measures: &[&OVERNIGHT_VISITORS], ..TOTAL };
 
-const QUESTIONS: [Question<'_>; 8] = [
-    Question { id: "overnight_visitors", ..OF_GUESTS },
-    Question { id: "foreign_visitors", measures: &[&FOREIGN_VISITORS], ..TOTAL },
-    Question { id: "nights", measures: &[&NIGHTS], ..TOTAL },
-    Question { id: "foreign_nights", measures: &[&FOREIGN_NIGHTS], ..TOTAL },
-    Question { id: "day_visitors", measures: &[&DAY_VISITORS], ..TOTAL },
-    Question {
+const PRESETS: [Preset<'_>; 8] = [
+    Preset { id: "overnight_visitors", ..OF_GUESTS },
+    Preset { id: "foreign_visitors", measures: &[&FOREIGN_VISITORS], ..TOTAL },
+    Preset { id: "nights", measures: &[&NIGHTS], ..TOTAL },
+    Preset { id: "foreign_nights", measures: &[&FOREIGN_NIGHTS], ..TOTAL },
+    Preset { id: "day_visitors", measures: &[&DAY_VISITORS], ..TOTAL },
+    Preset {
         id: "nights_by_day",
         form: Form::Columns,
         measures: &[&NIGHTS],
-        by: &[Dimension::Day],
+        by: &[Key(Dimension::Day)],
         ..TOTAL
     },
-    Question { id: "guest_homes", form: Form::Ranked, by: &[Dimension::Region], ..OF_GUESTS },
-    Question {
+    Preset { id: "guest_homes", form: Form::Ranked, by: &[Key(Dimension::Region)], ..OF_GUESTS },
+    Preset {
         id: "guest_lengths",
         form: Form::Bars,
-        by: Dimension::LENGTH_OF_STAY.as_slice(),
+        by: Axis::of_added(Dimension::LENGTH_OF_STAY).as_slice(),
         ..OF_GUESTS
     },
 ];
 
 /// Those that have a published figure: most places have few tourists.
-pub fn panels(shelf: &Shelf<'_>, subjects: &[Subject]) -> Result<Vec<Panel>> {
+pub fn panels(tables: &Tables<'_, '_>, subjects: &[Subject]) -> Result<Vec<Panel>> {
     let mut panels = Vec::new();
-    for question in &QUESTIONS {
-        panels.extend(shelf.ask(question, subjects)?.filter(has_figure));
+    for preset in &PRESETS {
+        panels.extend(tables.panel(preset, subjects)?.filter(Panel::has_figure));
     }
     Ok(panels)
-}
-
-fn has_figure(panel: &Panel) -> bool {
-    panel.series.iter().flat_map(|series| &series.cells).any(|cell| cell.value.is_some())
 }

@@ -9,48 +9,45 @@ use serde_json::{Value, json};
 
 use super::footfall::{DAYS, DIFFERENT, FOOTFALL};
 use super::{catchment, changes, everybody, figures, peers, profile, week};
-use crate::brief::{Axis, Brief, Cut, Form, Line, Panel, Question, Series, Shelf, Subject, View};
+use crate::brief::Axis::{self, Key};
+use crate::brief::{Brief, Form, Panel, Preset, Series, Subject, Tables, View};
 use crate::cells::Cell;
-use crate::pages::explore::nearest_to;
 
-const HOURS: Question<'_> = Question {
-    id: "footfall_hours",
-    measures: &[&DAILY_VISITORS, &VISITORS],
-    may_widen: true,
-    ..everybody::HOURS
-};
+const HOURS: Preset<'_> =
+    Preset { id: "footfall_hours", measures: &[&DAILY_VISITORS, &VISITORS], ..everybody::HOURS };
 
-const DAYPARTS: Question<'_> = Question {
+const DAYPARTS: Preset<'_> = Preset {
     id: "footfall_dayparts",
     form: Form::Bars,
-    by: &[Dimension::Daypart],
-    needs: None,
+    by: &[Key(Dimension::Daypart)],
+
     measures: FOOTFALL.measures,
     ..HOURS
 };
 
 /// `zone` is the first subject, if that is an own zone.
-pub fn describe(shelf: &Shelf<'_>, subjects: &[Subject], zone: Option<&OwnZone>) -> Result<Brief> {
-    let (figures, _) = figures(shelf, &[FOOTFALL, DIFFERENT], subjects)?;
-    let footfall = shelf.cuts(&FOOTFALL, subjects)?;
-    let mut panels = week::panels(shelf, subjects)?;
+pub fn describe(
+    tables: &Tables<'_, '_>,
+    subjects: &[Subject],
+    zone: Option<&OwnZone>,
+) -> Result<Brief> {
+    let shelf = tables.shelf;
+    let (figures, _) = figures(tables, &[FOOTFALL, DIFFERENT], subjects)?;
+    let footfall = tables.view(&FOOTFALL, subjects)?.unwrap_or_default();
+    let mut panels = week::panels(tables, subjects)?;
     panels.extend(catchment::panels(shelf, subjects, zone)?);
-    if let Some(mut hours) = shelf.ask(&HOURS, subjects)? {
+    if let Some(mut hours) = tables.panel(&HOURS, subjects)? {
         hours.series.iter_mut().for_each(add_peak);
         panels.push(hours);
     }
-    panels.extend(shelf.ask(&DAYPARTS, subjects)?);
-    panels.extend(spans(shelf, subjects)?);
-    panels.extend(shelf.ask(&Question { may_widen: true, ..DAYS }, subjects)?);
-    panels.extend(profile::panels(shelf, subjects)?);
-    if let Some((0, own)) = footfall.first() {
-        panels.extend(peers::panel(shelf, own)?);
+    panels.extend(tables.panel(&DAYPARTS, subjects)?);
+    panels.extend(spans(tables, subjects)?);
+    panels.extend(tables.panel(&DAYS, subjects)?);
+    panels.extend(profile::panels(tables, subjects)?);
+    if let Some(first) = footfall.lines.first().filter(|line| line.series.subject == 0) {
+        panels.extend(peers::panel(tables, first)?);
     }
     panels.extend(shelf.trend(&footfall)?);
-    for (preset, id) in [("week", "nearest_days"), ("footfall_dayparts", "nearest_hours")] {
-        let preset = panels.iter().find(|panel| panel.id == preset);
-        panels.extend(preset.map(|preset| nearest_to(shelf, preset, id)).transpose()?.flatten());
-    }
     let values = json!({ "changes": changes(shelf, &footfall)?, "leaders": leaders(&footfall), "day_type": shelf.time.day_type });
     Ok(Brief { template: "place_visitors.html", values, figures, panels })
 }
@@ -69,10 +66,11 @@ fn add_peak(series: &mut Series) {
 }
 
 /// The two subjects with most visitors, and whether the first is clearly ahead of all others.
-fn leaders(footfall: &[(usize, Cut<'_>)]) -> Option<Value> {
+fn leaders(footfall: &View<'_>) -> Option<Value> {
     let (subjects, estimates): (Vec<usize>, Vec<Estimate>) = footfall
+        .entries
         .iter()
-        .filter_map(|(subject, cut)| Some((*subject, cut.estimates.first()?.clone())))
+        .map(|entry| (footfall.lines[entry.line].series.subject, entry.estimate.clone()))
         .unzip();
     let peak = finding::peak(&estimates)?;
     let others = estimates.iter().enumerate().filter(|(position, _)| *position != peak.top);
@@ -85,16 +83,11 @@ fn leaders(footfall: &[(usize, Cut<'_>)]) -> Option<Value> {
 }
 
 /// The hours that visitors spend in each place in trading hours and in the evening, on each kind of day.
-fn spans(shelf: &Shelf<'_>, subjects: &[Subject]) -> Result<Option<Panel>> {
-    let cuts = shelf
-        .cuts(&Question { measures: FOOTFALL.measures, may_widen: false, ..HOURS }, subjects)?;
-    let Some((_, first)) = cuts.first() else { return Ok(None) };
-    let line = |(subject, cut): &(usize, Cut<'_>)| {
-        Line { request: cut.request.clone().of(&VISITOR_HOURS), ..Line::of(*subject, cut) }
-            .by(Axis::Hours)
-    };
-    let blank = Panel { measure: "visitor_hours", ..first.blank("spans", Form::Bars) };
-    let mut panel = View::of(shelf, cuts.iter().map(line))?.panel(shelf, blank);
-    panel.retain(|it| it.value.is_some());
+fn spans(tables: &Tables<'_, '_>, subjects: &[Subject]) -> Result<Option<Panel>> {
+    let preset = Preset { measures: &[&VISITOR_HOURS], by: &[Axis::Hours], ..FOOTFALL };
+    let Some(view) = tables.view(&preset, subjects)? else { return Ok(None) };
+    let blank = Panel { measure: "visitor_hours", ..view.blank("spans", Form::Bars) };
+    let mut panel = view.panel(tables.shelf, blank);
+    panel.retain(|cell| cell.value.is_some());
     Ok(Some(panel))
 }

@@ -6,30 +6,36 @@ use error::Result;
 use estimator::{Against, Break, Comparison, Estimate, Request, State, When, finding};
 use jiff::ToSpan;
 use jiff::civil::Date;
+use publication::Period;
 use publication::dimension::Dimension;
 use serde_json::{Value, json};
 
 use super::footfall::DAYS;
-use crate::brief::{Axis, Form, Label, Line, Panel, Shelf, Subject, View, week_from, whole_weeks};
+use crate::brief::{
+    Axis, Form, Label, Line, Panel, Shelf, Subject, Tables, View, week_from, whole_weeks,
+};
 use crate::cells::{Cell, Change};
 
-/// Its days, and its two parts; none without seven days in a row.
-pub fn panels(shelf: &Shelf<'_>, subjects: &[Subject]) -> Result<Vec<Panel>> {
-    let cuts = shelf.cuts(&DAYS, subjects)?;
-    let Some((_, first)) = cuts.first() else { return Ok(Vec::new()) };
-    let measured = shelf.days_alike(first.request.measure, first.release.period.parse()?);
+/// Its days, and its two parts; none without seven days in a row that reach into the month.
+pub fn panels(tables: &Tables<'_, '_>, subjects: &[Subject]) -> Result<Vec<Panel>> {
+    let shelf = tables.shelf;
+    let Some(dated) = tables.view(&DAYS, subjects)? else { return Ok(Vec::new()) };
+    let month: Period = dated.entries[0].releases[0].period.parse()?;
+    let measured = shelf.days_alike(dated.lines[0].request.measure, month);
     let offered = whole_weeks(&measured, shelf.calendar());
     let asked = shelf.visit.field("week").parse().ok().filter(|start| offered.contains(start));
-    let Some(start) = asked.or(offered.first().copied()) else { return Ok(Vec::new()) };
+    let newest =
+        offered.first().copied().filter(|start| week_from(*start).any(|day| month.contains(day)));
+    let Some(start) = asked.or(newest) else { return Ok(Vec::new()) };
     // 52 weeks, and not a year, so that each day meets the same day of the week.
     let weeks_back: &[i32] = if subjects.len() == 1 { &[0, 1, 52] } else { &[0] };
 
     let (mut by_day, mut by_part, mut totals) = (Vec::new(), Vec::new(), Vec::new());
-    for (subject, cut) in &cuts {
+    for of_month in &dated.lines {
         let line = |start: Date, axis| {
             let days = week_from(start).filter(|day| measured.contains(day)).collect();
-            let request = cut.request.without(|key| key == Dimension::Day).during(When::Days(days));
-            let mut line = Line { request, ..Line::of(*subject, cut).by(axis) };
+            let request = of_month.request.clone().during(When::Days(days));
+            let mut line = Line { request, ..of_month.clone().by(axis) };
             line.series.part = Some(Label::plain("week", &start.to_string()));
             line
         };
@@ -38,15 +44,15 @@ pub fn panels(shelf: &Shelf<'_>, subjects: &[Subject]) -> Result<Vec<Panel>> {
         );
         let mut parts = line(start, Axis::PartOfWeek);
         parts.series.at.extend(parts.series.part.take());
-        totals.push(headline(shelf, *subject, &parts.request)?);
+        totals.push(headline(shelf, of_month.series.subject, &parts.request)?);
         by_part.push(parts);
     }
     let offered: Vec<String> = offered.iter().map(Date::to_string).collect();
     let more = json!({ "start": start.to_string(), "offered": offered, "totals": totals });
     Ok(vec![
-        View::of(shelf, by_day)?.panel(shelf, Panel { more, ..first.blank("week", Form::Columns) }),
+        View::of(shelf, by_day)?.panel(shelf, Panel { more, ..dated.blank("week", Form::Columns) }),
         View::of(shelf, by_part)?
-            .panel(shelf, Panel { measure: "visits", ..first.blank("day_types", Form::Bars) }),
+            .panel(shelf, Panel { measure: "visits", ..dated.blank("day_types", Form::Bars) }),
     ])
 }
 

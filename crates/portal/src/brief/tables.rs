@@ -1,4 +1,4 @@
-//! Whether the reader's tables can answer a wish, and with which requests. It reads their keys, and no figure.
+//! Whether the reader's tables can answer a query, and with which requests. It reads their keys, and no figure.
 //!
 //! Example: visitors by hour are in a table by district, hour and kind of day. Kinds of day cannot be added up, so the
 //! line is confined to weekdays, and the page offers the other kind.
@@ -11,7 +11,7 @@ use error::Result;
 use estimator::{Against, Basis, Filter, Layout, Measure, Published, Request, When, far_end_of};
 use publication::dimension::Dimension;
 
-use super::wish::{Condition, End, Wish};
+use crate::brief::query::{Condition, End, Query};
 use crate::brief::{Anchor, Axis, Label, Line, Shelf, Subject, dates_of, is_end};
 use crate::subjects::{Names, SUBJECTS_MAX};
 
@@ -28,7 +28,7 @@ pub struct Tables<'shelf, 'page> {
     known: RefCell<HashMap<String, Rc<[Layout<'page>]>>>,
 }
 
-/// How one table answers a wish about one subject.
+/// How one table answers a query about one subject.
 pub struct Served<'page> {
     pub layout: Layout<'page>,
     pub line: Line,
@@ -38,7 +38,7 @@ pub struct Served<'page> {
     pub assumed: usize,
 }
 
-/// The lines of a wish.
+/// The lines of a query.
 #[derive(Default)]
 pub struct Lines {
     pub served: Vec<Line>,
@@ -69,11 +69,11 @@ impl<'shelf, 'page> Tables<'shelf, 'page> {
     }
 
     /// The best table for the first subject that any table serves.
-    pub fn lead(&self, wish: &Wish) -> Result<Option<Served<'page>>> {
-        let subjects = wish.subjects.iter().take(SIDE_BY_SIDE).map(Some);
-        for subject in subjects.chain(wish.subjects.is_empty().then_some(None)) {
-            for end in wish.ends {
-                if let Some(served) = self.serve(wish, subject, *end)? {
+    pub fn lead(&self, query: &Query) -> Result<Option<Served<'page>>> {
+        let subjects = query.subjects.iter().take(SIDE_BY_SIDE).map(Some);
+        for subject in subjects.chain(query.subjects.is_empty().then_some(None)) {
+            for end in query.ends {
+                if let Some(served) = self.serve(query, subject, *end)? {
                     return Ok(Some(served));
                 }
             }
@@ -81,25 +81,25 @@ impl<'shelf, 'page> Tables<'shelf, 'page> {
         Ok(None)
     }
 
-    pub fn answers(&self, wish: &Wish) -> Result<bool> {
-        Ok(self.lead(wish)?.is_some())
+    pub fn answers(&self, query: &Query) -> Result<bool> {
+        Ok(self.lead(query)?.is_some())
     }
 
-    pub fn lines(&self, wish: &Wish) -> Result<Lines> {
-        let Some(lead) = self.lead(wish)? else { return Ok(Lines::default()) };
-        if wish.subjects.is_empty() {
+    pub fn lines(&self, query: &Query) -> Result<Lines> {
+        let Some(lead) = self.lead(query)? else { return Ok(Lines::default()) };
+        if query.subjects.is_empty() {
             return Ok(Lines { served: vec![lead.line], ..Lines::default() });
         }
-        let wish = Wish { when: lead.line.request.when.clone(), ..wish.clone() };
+        let query = Query { when: lead.line.request.when.clone(), ..query.clone() };
         let (mut found, mut subjects) = (Lines::default(), Vec::new());
-        for subject in &wish.subjects {
+        for subject in &query.subjects {
             let before = subjects.len();
-            for end in if wish.is_of_flows() { wish.ends } else { &[End::From] } {
+            for end in if query.is_of_flows() { query.ends } else { &[End::From] } {
                 let served =
-                    self.serve(&wish, Some(subject), *end)?.filter(|served| served.is_like(&lead));
+                    self.serve(&query, Some(subject), *end)?.filter(|served| served.is_like(&lead));
                 let Some(Served { line, subject: Some(filter), .. }) = served else { continue };
                 let is_whole = filter.labels.len() == 1
-                    || wish.measure.adds_over(filter.key)
+                    || query.measure.adds_over(filter.key)
                     || line.axes.contains(&Axis::Key(filter.key));
                 if is_whole {
                     found.served.push(line);
@@ -120,7 +120,7 @@ impl<'shelf, 'page> Tables<'shelf, 'page> {
             found.unserved.extend((subjects.len() == before).then(|| subject.label.clone()));
         }
         found.number_subjects();
-        found.join_long_list(&wish, &subjects);
+        found.join_long_list(&query, &subjects);
         let slices = lead
             .line
             .axes
@@ -135,11 +135,11 @@ impl<'shelf, 'page> Tables<'shelf, 'page> {
     /// The first anchor that any table has wins, and for it the table that needs the fewest assumptions.
     fn serve(
         &self,
-        wish: &Wish,
+        query: &Query,
         subject: Option<&Subject>,
         end: End,
     ) -> Result<Option<Served<'page>>> {
-        if !are_compatible(wish) {
+        if !are_compatible(query) {
             return Ok(None);
         }
         let anchors = subject
@@ -148,8 +148,8 @@ impl<'shelf, 'page> Tables<'shelf, 'page> {
             .filter(|anchor| !anchor.is_wider);
         for anchor in anchors.map(Some).chain(subject.is_none().then_some(None)) {
             let mut all = Vec::new();
-            for layout in self.of(wish.measure, &wish.when)?.iter() {
-                all.extend(self.serve_from(layout, wish, anchor, end)?);
+            for layout in self.of(query.measure, &query.when)?.iter() {
+                all.extend(self.serve_from(layout, query, anchor, end)?);
             }
             if let Some(best) = all.into_iter().min_by_key(|served| served.assumed) {
                 return Ok(Some(best));
@@ -161,11 +161,11 @@ impl<'shelf, 'page> Tables<'shelf, 'page> {
     fn serve_from(
         &self,
         layout: &Layout<'page>,
-        wish: &Wish,
+        query: &Query,
         anchor: Option<&Anchor>,
         end: End,
     ) -> Result<Option<Served<'page>>> {
-        let (measure, keys) = (wish.measure, layout.keys());
+        let (measure, keys) = (query.measure, layout.keys());
         let subject = anchor
             .and_then(|anchor| filter_of(measure, anchor, end))
             .filter(|filter| keys.contains(&filter.key));
@@ -181,14 +181,17 @@ impl<'shelf, 'page> Tables<'shelf, 'page> {
         let subject_key = subject.as_ref().map(|filter| filter.key);
         let key_in_table = |wanted: Dimension| {
             // The average day of each kind follows from the dates.
-            let from_dates = wanted == Dimension::DayType
+            let from_dates = (wanted == Dimension::DayType || wanted.is_day_of_week())
                 && measure.is_of_average_day()
                 && keys.contains(&Dimension::Day);
-            key_among(keys, wanted, subject_key.filter(|_| wish.is_of_flows()))
+            key_among(keys, wanted, subject_key.filter(|_| query.is_of_flows()))
                 .or(from_dates.then_some(wanted))
         };
         let in_table = |axis: &Axis| match axis {
             Axis::Key(key) => key_in_table(*key).map(Axis::Key),
+            Axis::Weekday if !keys.contains(&Dimension::Day) => {
+                keys.iter().copied().find(|key| key.is_day_of_week()).map(Axis::Key)
+            }
             _ => axis
                 .needs()
                 .iter()
@@ -197,8 +200,8 @@ impl<'shelf, 'page> Tables<'shelf, 'page> {
                 })
                 .then_some(*axis),
         };
-        let is_of_days = matches!(wish.when, When::Days(_));
-        let axes: Option<Vec<Axis>> = wish.axes.iter().map(in_table).collect();
+        let is_of_days = matches!(query.when, When::Days(_));
+        let axes: Option<Vec<Axis>> = query.axes.iter().map(in_table).collect();
         let Some(axes) = axes.filter(|axes| {
             (!is_of_days || keys.contains(&Dimension::Day))
                 && !matches!(axes[..], [first, second] if first == second)
@@ -206,13 +209,13 @@ impl<'shelf, 'page> Tables<'shelf, 'page> {
             return Ok(None);
         };
         let when = if is_of_days {
-            wish.when.clone()
+            query.when.clone()
         } else {
             When::Month(layout.release.period.parse()?)
         };
-        let mut line = Line::new(Request::new(measure).during(when).in_form(wish.form), axes);
+        let mut line = Line::new(Request::new(measure).during(when).in_form(query.form), axes);
         line.request.filters.extend(subject.clone());
-        for condition in &wish.conditions {
+        for condition in &query.conditions {
             let key = key_in_table(condition.key).filter(|key| Some(*key) != subject_key);
             let Some(key) = key else { return Ok(None) };
             let Some((labels, shown)) = self.labels_of(layout, key, condition)? else {
@@ -228,14 +231,14 @@ impl<'shelf, 'page> Tables<'shelf, 'page> {
 
         line.series.about = anchor.map(|anchor| anchor.label.clone());
         line.series.part =
-            wish.is_of_flows().then(|| Label::plain("direction", direction_of(measure, end)));
+            query.is_of_flows().then(|| Label::plain("direction", direction_of(measure, end)));
         let rival =
-            wish.rival.iter().flat_map(|rival| &rival.anchors).filter(|anchor| !anchor.is_wider);
+            query.rival.iter().flat_map(|rival| &rival.anchors).filter(|anchor| !anchor.is_wider);
         let mut rivals: Vec<Filter> =
             rival.filter_map(|anchor| filter_of(measure, anchor, end)).collect();
         rivals.retain(|rival| rival.labels.len() == 1 || measure.adds_over(rival.key));
         let rival = rivals.into_iter().min_by_key(|rival| Some(rival.key) != subject_key);
-        line.request.against = rival.map(Against::Subject).or_else(|| wish.against.clone());
+        line.request.against = rival.map(Against::Subject).or_else(|| query.against.clone());
 
         let mut by_keys = line.request.clone();
         by_keys.by = line.axes.iter().flat_map(|axis| axis.needs()).collect();
@@ -284,6 +287,9 @@ impl<'shelf, 'page> Tables<'shelf, 'page> {
         if key == Dimension::DayType {
             return Ok(publication::dimension::DAY_TYPES.map(str::to_owned).into());
         }
+        if key.is_day_of_week() && !layout.keys().contains(&key) {
+            return Ok(key.declared_labels());
+        }
         layout.labels(key)
     }
 
@@ -327,7 +333,7 @@ impl Lines {
     }
 
     /// Asks for many single places or sites in one request, which reads their table once.
-    fn join_long_list(&mut self, wish: &Wish, subjects: &[Filter]) {
+    fn join_long_list(&mut self, query: &Query, subjects: &[Filter]) {
         let Some(key) = subjects.first().map(|filter| filter.key) else { return };
         let is_plain = |line: &Line| {
             line.series.about.as_ref().is_some_and(|about| about.key != Label::TERRITORY)
@@ -337,8 +343,8 @@ impl Lines {
         // A share would then be one of all places.
         if subjects.len() <= SIDE_BY_SIDE
             || !are_alike
-            || wish.rival.is_some()
-            || wish.form == estimator::Form::Share
+            || query.rival.is_some()
+            || query.form == estimator::Form::Share
         {
             return;
         }
@@ -353,9 +359,9 @@ impl Lines {
 }
 
 /// Whether the breakdowns and the period make sense together, whatever is published.
-fn are_compatible(wish: &Wish) -> bool {
-    let (days, has) = (dates_of(&wish.when).len(), |axis| wish.axes.contains(&axis));
-    let is_of_days = matches!(wish.when, When::Days(_));
+fn are_compatible(query: &Query) -> bool {
+    let (days, has) = (dates_of(&query.when).len(), |axis| query.axes.contains(&axis));
+    let is_of_days = matches!(query.when, When::Days(_));
     let within_a_week =
         [Axis::Key(Dimension::Day), Axis::Key(Dimension::DayType), Axis::Weekday, Axis::PartOfWeek];
     let faults = [
@@ -367,10 +373,13 @@ fn are_compatible(wish: &Wish) -> bool {
             > 1,
         has(Axis::Hours) && (has(Axis::Key(Dimension::Hour)) || has(Axis::Key(Dimension::DayType))),
         has(Axis::Month) && is_of_days,
+        query.conditions.iter().any(|condition| condition.key.is_day_of_week())
+            && (within_a_week.into_iter().any(has)
+                || query.conditions.iter().any(|condition| condition.key == Dimension::DayType)),
         has(Axis::Week) && is_of_days && days < 7,
         // The sums of five Mondays and of four Tuesdays do not compare.
         has(Axis::Weekday)
-            && !(wish.measure.is_of_average_day()
+            && !(query.measure.is_of_average_day()
                 || has(Axis::Week)
                 || is_of_days && (days < 7 || days.is_multiple_of(7))),
     ];

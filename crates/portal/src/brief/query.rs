@@ -1,8 +1,8 @@
-//! What an address asks of the explorer, before it is held against what is published.
+//! A query of the explorer, as an address or a preset states it, before it is held against what is published.
 
 use estimator::measure as m;
 use estimator::{Against, Form, Measure, When};
-use publication::dimension::{self, Dimension};
+use publication::dimension::{self, Dimension, dayparts};
 
 use crate::brief::{Axis, Subject};
 use crate::subjects::{Named, Names};
@@ -69,6 +69,18 @@ pub const FAMILIES: [Family; 8] = [
     },
 ];
 
+/// The measures that most questions need. The form has the others behind "More".
+pub const USUAL: [&Measure; 8] = [
+    &m::DAILY_VISITORS,
+    &m::VISITS,
+    &m::VISITORS,
+    &m::PRESENT,
+    &m::RESIDENTS,
+    &m::DAILY_TRIPS,
+    &m::OVERNIGHT_VISITORS,
+    &m::AUDIENCE,
+];
+
 pub const FORMS: [(&str, Form); 4] = [
     ("count", Form::Count),
     ("share", Form::Share),
@@ -95,7 +107,7 @@ pub enum End {
 #[derive(Clone)]
 pub struct Condition {
     pub key: Dimension,
-    /// A label, or for places and sites a typed name.
+    /// A label, or for places and sites a typed name. An hour stands for the part of the day that has it.
     pub first: String,
     /// The last label of a span that is added up, or empty.
     pub last: String,
@@ -107,6 +119,8 @@ impl Condition {
         let position = |text: &str| {
             labels.iter().position(|label| {
                 label.trim_end_matches('+').eq_ignore_ascii_case(text.trim_end_matches('+'))
+                    || key == Dimension::Daypart
+                        && text.parse().is_ok_and(|hour| dayparts::holds(label, hour))
             })
         };
         // The form asks with an empty label whether any could be chosen.
@@ -130,7 +144,7 @@ impl Condition {
 }
 
 #[derive(Clone)]
-pub struct Wish {
+pub struct Query {
     pub measure: &'static Measure,
     pub subjects: Vec<Subject>,
     pub when: When,
@@ -144,7 +158,22 @@ pub struct Wish {
     pub rival: Option<Subject>,
 }
 
-impl Wish {
+impl Query {
+    /// The newest counts of a measure, for everybody.
+    pub const fn new(measure: &'static Measure) -> Self {
+        Self {
+            measure,
+            subjects: Vec::new(),
+            when: When::Newest,
+            axes: Vec::new(),
+            conditions: Vec::new(),
+            ends: &[End::From, End::To],
+            form: Form::Count,
+            against: None,
+            rival: None,
+        }
+    }
+
     /// From the fields of an address. Also returns what its texts name beside the subjects.
     pub fn read<'text>(names: &Names<'_, '_>, field: &dyn Fn(&str) -> &'text str) -> (Self, Named) {
         let mut found = names.read(field("of"));
@@ -176,11 +205,10 @@ impl Wish {
         let condition = |key: Dimension| {
             let [first, last] = [key.name().to_owned(), format!("{}_to", key.name())]
                 .map(|name| field(&name).trim().to_owned());
-            let is_free =
-                axes.iter().any(|axis| axis.needs().contains(&key)) || key == Dimension::Day;
+            let is_free = axes.iter().any(|axis| axis.spans(key)) || key == Dimension::Day;
             (!first.is_empty() && !is_free).then_some(Condition { key, first, last })
         };
-        let wish = Self {
+        let query = Self {
             measure: Measure::named(field("measure")).unwrap_or(&m::DAILY_VISITORS),
             subjects: std::mem::take(&mut found.subjects),
             when,
@@ -198,7 +226,7 @@ impl Wish {
             against,
             rival: rivals.subjects.into_iter().next(),
         };
-        (wish, found)
+        (query, found)
     }
 
     /// Whether its subjects are one end of flows.
@@ -223,10 +251,10 @@ impl Wish {
 
     /// The same with a breakdown, and without a condition on its keys.
     pub fn by(&self, axis: Axis) -> Self {
-        let mut wish = self.clone();
-        wish.conditions.retain(|condition| !axis.needs().contains(&condition.key));
-        wish.axes.push(axis);
-        wish
+        let mut query = self.clone();
+        query.conditions.retain(|condition| !axis.spans(condition.key));
+        query.axes.push(axis);
+        query
     }
 
     /// The same of its own measure, and then of each that may stand in for it. Everybody stands in for visitors.
