@@ -136,8 +136,12 @@ impl<'shelf, 'page> Names<'shelf, 'page> {
                 &text.split('+').map(|part| part.trim().to_owned()).collect::<Vec<_>>(),
             );
         }
-        // A code that the reader may not see is no search for a place whose name looks like it.
-        if self.shelf.visit.portal.gazetteer.district(&text.to_uppercase()).is_some() {
+        // A place that the reader may not see is no search for another one near it, or with a like name.
+        let gazetteer = &self.shelf.visit.portal.gazetteer;
+        if gazetteer.district(&text.to_uppercase()).is_some()
+            || gazetteer.town(text).is_some()
+            || self.authority_called(text).is_some()
+        {
             return None;
         }
         let place = find::places(self.shelf, &self.zones, text).into_iter().next();
@@ -174,15 +178,7 @@ impl<'shelf, 'page> Names<'shelf, 'page> {
             let name = closest(text, self.zones.iter().map(|zone| zone.name.as_str()))?;
             Some(self.place(Dimension::Zone, name))
         };
-        let authority = || {
-            let is_meant = |code: &&str| {
-                *code == text
-                    || gazetteer
-                        .name(Dimension::Lad, code)
-                        .is_some_and(|name| plain(name) == wanted)
-            };
-            seen(Dimension::PresentLad, gazetteer.authorities(text).into_iter().find(is_meant)?)
-        };
+        let authority = || seen(Dimension::PresentLad, self.authority_called(text)?);
         let site = || {
             let by_domain = self.sites().find(|site| site.domain.eq_ignore_ascii_case(text));
             self.site(by_domain.or_else(|| {
@@ -193,6 +189,18 @@ impl<'shelf, 'page> Names<'shelf, 'page> {
             || self.category(closest(text, self.sites().map(|site| site.category.as_str()))?);
         let place = district().or_else(zone).or_else(authority).or_else(|| self.town(text));
         place.or_else(site).or_else(category)
+    }
+
+    /// The code of the local authority with this code or whole name.
+    fn authority_called(&self, text: &str) -> Option<&'page str> {
+        let gazetteer = &self.shelf.visit.portal.gazetteer;
+        let is_meant = |code: &&str| {
+            *code == text
+                || gazetteer
+                    .name(Dimension::Lad, code)
+                    .is_some_and(|name| plain(name) == plain(text))
+        };
+        gazetteer.authorities(text).into_iter().find(is_meant)
     }
 
     fn town(&self, text: &str) -> Option<Subject> {

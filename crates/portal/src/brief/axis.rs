@@ -9,7 +9,7 @@ use estimator::{Against, Request, When};
 use jiff::ToSpan;
 use jiff::civil::{Date, Weekday};
 use publication::Period;
-use publication::dimension::{DAY_TYPES, Dimension};
+use publication::dimension::{DAY_TYPES, Dimension, Field};
 use reference::{Calendar, Week};
 
 use super::shelf::Shelf;
@@ -75,7 +75,10 @@ impl Axis {
 
     /// Whether it runs over all labels of a key, to which a query can then not be confined.
     pub fn spans(self, key: Dimension) -> bool {
-        self.needs().contains(&key) || self == Self::Weekday && key.is_day_of_week()
+        let is_alike = |other: &Dimension| {
+            *other == key || [*other, key].iter().all(|key| key.field() == Field::Hour)
+        };
+        self.needs().iter().any(is_alike) || self == Self::Weekday && key.is_day_of_week()
     }
 
     /// Its column in files.

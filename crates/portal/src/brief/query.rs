@@ -2,7 +2,7 @@
 
 use estimator::measure as m;
 use estimator::{Against, Form, Measure, When};
-use publication::dimension::{self, Dimension, dayparts};
+use publication::dimension::{self, Dimension, Field, dayparts};
 
 use crate::brief::{Axis, Subject};
 use crate::subjects::{Named, Names};
@@ -229,6 +229,14 @@ impl Query {
         (query, found)
     }
 
+    /// Whether its times are those at which people arrive, and not those at which they are there.
+    pub fn is_by_arrival(&self) -> bool {
+        let keys = self.axes.iter().filter_map(|axis| axis.key());
+        let mut keys = keys.chain(self.conditions.iter().map(|condition| condition.key));
+        [&m::PEOPLE, &m::STAYS].contains(&self.measure)
+            && keys.any(|key| key.field() == Field::Hour)
+    }
+
     /// Whether its subjects are one end of flows.
     pub fn is_of_flows(&self) -> bool {
         !self.subjects.is_empty()
@@ -266,7 +274,7 @@ impl Query {
             .iter()
             .copied()
             .chain(everybody)
-            .filter(|other| *other != self.measure)
+            .filter(|other| *other != self.measure && !self.of(other).is_by_arrival())
             .collect();
         // Whoever asks who lives, works or visits wants the residents too.
         let is_by_segment = self.axes.contains(&Axis::Key(Dimension::Segment));

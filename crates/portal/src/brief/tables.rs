@@ -9,9 +9,9 @@ use std::rc::Rc;
 
 use error::Result;
 use estimator::{Against, Basis, Filter, Layout, Measure, Published, Request, When, far_end_of};
-use publication::dimension::Dimension;
+use publication::dimension::{Dimension, Field};
 
-use crate::brief::query::{Condition, End, Query};
+use crate::brief::query::{Condition, End, Query, family_of};
 use crate::brief::{Anchor, Axis, Label, Line, Shelf, Subject, dates_of, is_end};
 use crate::subjects::{Names, SUBJECTS_MAX};
 
@@ -227,7 +227,14 @@ impl<'shelf, 'page> Tables<'shelf, 'page> {
             line.request.filters.push(Filter::new(key, labels));
             line.at.push((key, shown));
         }
+        let confined = line.at.len();
         let assumed = self.assume_the_rest(layout, &mut line)?;
+        // Whoever names no time wants the visitors of whole days, for which those of one hour cannot stand in.
+        if family_of(measure).name == "footfall"
+            && line.at[confined..].iter().any(|(key, _)| key.field() == Field::Hour)
+        {
+            return Ok(None);
+        }
 
         line.series.about = anchor.map(|anchor| anchor.label.clone());
         line.series.part =
@@ -246,7 +253,7 @@ impl<'shelf, 'page> Tables<'shelf, 'page> {
         Ok(is_served.then(|| Served { layout: layout.clone(), line, subject, assumed }))
     }
 
-    /// Gives a usual label to each key that the line neither names nor can add up. Places, sites and dates are listed instead.
+    /// Gives a usual label to each key that the line neither names nor can add up. Places, sites and days are listed instead.
     fn assume_the_rest(&self, layout: &Layout<'_>, line: &mut Line) -> Result<usize> {
         let (mut assumed, is_one_day) = (0, dates_of(&line.request.when).len() == 1);
         for &key in layout.keys() {
@@ -260,7 +267,7 @@ impl<'shelf, 'page> Tables<'shelf, 'page> {
                 continue;
             }
             assumed += 1;
-            if Axis::Key(key).is_of_names() || key == Dimension::Day {
+            if Axis::Key(key).is_of_names() || key.field() == Field::Day {
                 line.axes.push(Axis::Key(key));
                 continue;
             }

@@ -35,12 +35,24 @@ fn a_new_folder_releases_what_its_data_allows_each_month_and_says_what_it_leaves
         let manifests: Vec<serde_json::Value> = serde_json::from_slice(&output.stdout).unwrap();
         let released: Vec<&str> =
             manifests.iter().map(|it| it["product"].as_str().unwrap()).collect();
-        let absent =
-            ["inbound", "migration", "activity", "zone_visitors", "zone_footfall", "displacement"];
+        let absent = [
+            "inbound",
+            "migration",
+            "activity",
+            "zone_visitors",
+            "zone_footfall",
+            "zone_footfall_week",
+            "displacement",
+        ];
         let expected = planning::product::all().map(|it| it.name).filter(|it| !absent.contains(it));
         assert_eq!(released, expected.collect::<Vec<_>>(), "{notes}");
-        for name in ["inbound", "activity", "zone_visitors", "zone_footfall"] {
-            assert_eq!(notes.lines().filter(|it| it.contains(name)).count(), 1, "{name}: {notes}");
+        for name in ["inbound", "activity", "zone_visitors", "zone_footfall", "zone_footfall_week"]
+        {
+            assert_eq!(
+                notes.lines().filter(|line| line.contains(&format!("{name} "))).count(),
+                1,
+                "{name}: {notes}"
+            );
         }
         let charged: f64 = manifests.iter().map(rho).sum();
         // Only the prices of the first month depend on a step of the same run.

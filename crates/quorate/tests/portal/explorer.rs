@@ -69,6 +69,14 @@ pub fn views_hold_the_truth_and_stay_within_an_agreement(served: &Served) {
             .get(&format!("/explore?measure=visits&by=day&of={subjects}"));
         assert!(page.status == 200 && !page.body.contains("data-value"), "{subjects}");
     }
+    // Nor does HS9 stand in for a town or an authority beyond that agreement.
+    for name in ["Stornoway", "Na+h-Eileanan+Siar"] {
+        let page = served.signed_in("isle-buyer").get(&format!("/explore?of={name}")).body;
+        assert!(
+            page.contains("Nothing that you may see matches") && !page.contains("id=\"view\""),
+            "{name}"
+        );
+    }
     assert_eq!(rows(&mut served.signed_in("late-buyer"), "measure=visits&of=HS1&by=week").len(), 1);
     crate::links::the_explorer_answers_what_it_offers(&mut buyer, "HS1", 40);
 }

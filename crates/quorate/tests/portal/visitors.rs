@@ -159,13 +159,12 @@ fn write_days(folder: &Path, first: Date, days: usize) {
             [date(2026, 1, 1), date(2026, 10, 5)].iter().filter(|it| day >= **it).count() * 300
                 + 600;
         let visitors = if day < date(2026, 12, 1) { visitors } else { 0 };
-        let midnight =
-            format!("{day}T00:00:00Z").parse::<jiff::Timestamp>().unwrap().as_millisecond();
+        let start = day.at(1, 0, 0, 0).in_tz("Europe/London").unwrap().timestamp().as_millisecond();
         let mut events = "subscriber_id,event_time,cell_id,mcc\n".to_owned();
         for who in 0..1_200 {
             for hour in [1, 3].into_iter().chain(6..23) {
                 let cell = if who < visitors && (10..15).contains(&hour) { "town" } else { "home" };
-                writeln!(events, "sim-{who},{},{cell},1", midnight + hour * 3_600_000).unwrap();
+                writeln!(events, "sim-{who},{},{cell},1", start + hour * 3_600_000).unwrap();
             }
         }
         fs::write(folder.join(format!("events/{day}.csv")), events).unwrap();

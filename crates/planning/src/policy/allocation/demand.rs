@@ -95,7 +95,7 @@ impl Demand {
         let mut splits = Vec::new();
         for dimension in dimensions.iter().copied() {
             let (values, unlike) = setting.values(dimension, has_place);
-            has_place |= dimension.level().is_some();
+            has_place |= dimension.level().is_some() || dimension.is_zone();
             (groups, spread) = (groups * values, spread + unlike * unlike);
             splits.push(Split { dimension, values });
             cells *= setting.listed(dimension);
@@ -275,6 +275,10 @@ impl Setting<'_> {
     /// Over how many equal values a dimension spreads people, and the standard deviation of the logarithms of its
     /// true sizes. A second place lies near the first.
     fn values(&self, dimension: Dimension, is_second_place: bool) -> (f64, f64) {
+        // Zones are drawn where people go, and each draws about as many as a district, however few zones there are.
+        if dimension == Dimension::Zone {
+            return self.values(Dimension::PresentIn, is_second_place);
+        }
         let listed = self.listed(dimension);
         let Some(level) = dimension.level() else {
             return match dimension {

@@ -44,6 +44,8 @@ struct Narrowing {
     labels: Option<Vec<Label>>,
     /// Whether no table has all its labels together.
     is_needed: bool,
+    /// Whether nobody chose `first`. The form does not send it then, or it would outlast the table that needed it.
+    is_assumed: bool,
     /// Whether a span of labels can be added up.
     has_span: bool,
 }
@@ -279,6 +281,7 @@ fn narrowings(tables: &Tables<'_, '_>, query: &Query) -> Result<Vec<Narrowing>> 
             labels: is_listed
                 .then(|| labels.iter().map(|label| tables.shelf.label(in_table, label)).collect()),
             is_needed,
+            is_assumed: is_needed && chosen.is_empty(),
         });
     }
     Ok(all)
@@ -318,6 +321,7 @@ fn add_priced_narrowings(tables: &Tables<'_, '_>, asked: &Query, narrowings: &mu
             has_span: labels.len() > 3,
             labels: Some(labels.iter().map(|label| tables.shelf.label(key, label)).collect()),
             is_needed: false,
+            is_assumed: false,
         });
     }
 }

@@ -10,7 +10,7 @@ use publication::pools::is_pool;
 use serde_json::json;
 
 use super::fit::Fitted;
-use crate::brief::query::form_name;
+use crate::brief::query::{Query, form_name};
 use crate::brief::tables::SIDE_BY_SIDE;
 use crate::brief::{
     Axis, Entry, Form, Label, Line, Panel, Pivot, Shelf, View, is_end, wants_all_numbers,
@@ -164,7 +164,8 @@ pub fn panel<'page>(
         && panel.series.len() > 2;
     if is_grid {
         panel.note_highest_cell();
-    } else {
+    } else if panel.by != Dimension::DayType.name() || fitted.query.measure.is_of_average_day() {
+        // Else the kind of day with more days would win for that alone.
         add_findings(&mut panel);
     }
 
@@ -209,6 +210,7 @@ pub fn panel<'page>(
     panel.more["display"] = json!({
         "order": order, "orders": orders, "show": show, "shows": shows, "is_cut": is_cut, "unlike_months": view.unlike_months,
         "lacks_small": is_long && view.published().count() < view.entries.len() || row_axes.iter().any(|axis| axis.key().is_some_and(is_end)),
+        "is_by_arrival": Query { axes: axes.to_vec(), ..fitted.query.clone() }.is_by_arrival(),
         "is_at_middles": panel.axes.contains(&"daypart") && view.releases.iter().any(|release| crate::pages::shown::is_instant(&release.product)),
     });
     Ok(panel)

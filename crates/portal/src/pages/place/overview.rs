@@ -10,6 +10,7 @@ use jiff::ToSpan;
 use jiff::civil::Date;
 use publication::Period;
 use publication::dimension::Dimension;
+use publication::dimension::bands::PASSER;
 use reference::OwnZone;
 use serde_json::json;
 
@@ -44,11 +45,8 @@ const GRIDS: [Preset<'_>; 5] = [
 ];
 
 /// Of each, the visitors or else everybody.
-const PROFILES: [&[Preset<'_>]; 3] = [
-    &[profile::AGE, everybody::AGE],
-    &[profile::GENDER, everybody::GENDER],
-    &[Preset { prefers_shares: true, ..everybody::SEGMENT }],
-];
+const PROFILES: [&[Preset<'_>]; 3] =
+    [&[profile::AGE, everybody::AGE], &[profile::GENDER, everybody::GENDER], &[everybody::SEGMENT]];
 
 /// `zone` is the subject, if that is an own zone.
 pub fn describe(
@@ -181,7 +179,10 @@ fn first_filled(
     subjects: &[Subject],
 ) -> Result<Option<Panel>> {
     for preset in candidates {
-        if let Some(panel) = tables.panel(preset, subjects)?.filter(is_filled) {
+        let Some(mut panel) = tables.panel(preset, subjects)? else { continue };
+        // Those who only pass through are in no other figure of the page.
+        panel.retain(|cell| cell.code != PASSER);
+        if is_filled(&panel) {
             return Ok(Some(panel));
         }
     }

@@ -2,17 +2,17 @@
 
 use super::{Event, check, date, load, release, world};
 
-const PEOPLE: u32 = 3_000;
+const PEOPLE: u32 = 4_000;
 
-/// Who is in Leeds at an hour of a day from Thursday, 5 March.
+/// Who is in Leeds at an hour of a day from Thursday, 5 March. Each person is in one cell, so that nobody is clipped.
 fn is_in_leeds(person: u32, day: i8, hour: i64) -> bool {
     match (day, hour) {
         // Both Thursdays.
-        (0 | 7, 11..15) => person < 1_000,
+        (0 | 7, 11..15) => person < 1_500,
         // Only the first of two Fridays.
-        (1, 20..23) => true,
+        (1, 20..23) => (1_500..3_000).contains(&person),
         // The one Saturday.
-        (2, 11..15) => person < 2_000,
+        (2, 11..15) => person >= 3_000,
         _ => false,
     }
 }
@@ -38,7 +38,7 @@ fn each_day_of_the_week_is_averaged_over_its_own_loaded_days() {
     let rows = release(&world, ("footfall_week", "2026-03"), "data.csv");
     assert!(rows.iter().all(|row| ["4", "5", "6"].contains(&row["day_of_week"].as_str())));
     for (day, part, truth) in
-        [("4", "10-16", 1_000.0), ("5", "20-24", 1_500.0), ("6", "10-16", 2_000.0)]
+        [("4", "10-16", 1_500.0), ("5", "20-24", 750.0), ("6", "10-16", 1_000.0)]
     {
         let is_cell = |row: &&std::collections::BTreeMap<String, String>| {
             [&row["present_in"], &row["day_of_week"], &row["daypart"]] == ["LS1", day, part]
