@@ -262,7 +262,7 @@ fn an_agreement_limits_pages_and_downloads(served: &Served) {
             browser
                 .get("/place?code=HS1")
                 .body
-                .contains("No release that you may see counts its people")
+                .contains("No release that you may see has a figure of its people")
         );
         for path in [&files, &format!("{files}/data.csv")] {
             assert!([403, 404].contains(&browser.get(path).status), "{path}");

@@ -12,6 +12,7 @@ use publication::Period;
 use publication::dimension::{DAY_TYPES, Dimension, Field};
 use reference::{Calendar, Week};
 
+use super::panel::Label;
 use super::shelf::Shelf;
 
 /// A trend reaches the same month, or week, of the year before.
@@ -51,9 +52,8 @@ impl Axis {
     /// Its name in addresses and texts.
     pub fn name(self) -> &'static str {
         match self {
-            Self::Key(key) if !key.is_day_of_week() => key.name(),
-            // Tables by date give it too, and readers need not know which one did.
-            Self::Key(_) | Self::Weekday => "weekday",
+            Self::Key(key) => Label::name_of(key),
+            Self::Weekday => "weekday",
             Self::PartOfWeek => "part_of_week",
             Self::Week => "week",
             Self::Month => "month",

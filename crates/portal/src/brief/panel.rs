@@ -51,6 +51,11 @@ impl Label {
     /// The key of several places or sites that are added up. Its code has theirs, with `+` between them.
     pub const TERRITORY: &str = "territory";
 
+    /// The name of a key on pages. Tables by date give the day of the week too, and readers need not know which did.
+    pub const fn name_of(key: Dimension) -> &'static str {
+        if key.is_day_of_week() { "weekday" } else { key.name() }
+    }
+
     pub fn plain(key: &'static str, code: &str) -> Self {
         Self { key, code: code.to_owned(), ..Self::default() }
     }

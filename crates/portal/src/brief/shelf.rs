@@ -9,7 +9,6 @@ use publication::dimension::Dimension;
 use publication::{Manifest, Period};
 use reference::Level;
 
-use super::axis::Axis;
 use super::panel::{Label, Origin};
 use crate::pages::shown;
 use crate::source::Source;
@@ -128,7 +127,7 @@ impl<'page> Shelf<'page> {
             _ => None,
         };
         let link = page.map(|(path, field)| self.link(path, (field, code)));
-        Label { key: Axis::Key(key).name(), code: code.to_owned(), name, link, ..Label::default() }
+        Label { key: Label::name_of(key), code: code.to_owned(), name, link, ..Label::default() }
     }
 
     pub fn calendar(&self) -> &reference::Calendar {

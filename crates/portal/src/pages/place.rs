@@ -16,7 +16,7 @@ use axum::response::Response;
 use error::Result;
 use publication::dimension::Dimension;
 use reference::OwnZone;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 use crate::brief::{self, Brief, Label, Panel, Preset, Shelf, Subject, Tables, View};
@@ -79,7 +79,7 @@ fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
     let unresolved =
         release.and_then(|release| shelf.estimator.unresolved_place(release, key, code));
     let larger = unresolved.as_ref().and_then(|place| place.larger_place.as_ref());
-    if chosen == Tab::Overview && visit.field("view").is_empty() {
+    if chosen == Tab::Overview && visit.field("view") != "overview" {
         brief.values["implied"] = "view=overview&".into();
     }
     brief.values["place"] = json!({
@@ -97,7 +97,7 @@ fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
 }
 
 /// The views of a place, by their names in addresses.
-#[derive(Clone, Copy, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Deserialize, Serialize)]
 #[serde(rename_all = "snake_case")]
 enum Tab {
     Overview,
@@ -111,15 +111,12 @@ impl Tab {
         let has_time = ["hour", "day_type"].iter().any(|name| !visit.field(name).is_empty());
         // A file whose address names no view has the details.
         let is_file = brief::wants_document(visit) || brief::wants_all_numbers(visit);
-        match visit.field("view") {
-            "overview" if is_single => Self::Overview,
-            "" if is_single && !has_time && !is_file => Self::Overview,
-            "" | "overview"
-                if visit.field("hour").is_empty() && footfall.published().next().is_some() =>
-            {
-                Self::Visitors
-            }
-            "visitors" => Self::Visitors,
+        let has_visitors = visit.field("hour").is_empty() && footfall.published().next().is_some();
+        match serde_json::from_value(visit.field("view").into()).ok() {
+            Some(Self::Overview) if is_single => Self::Overview,
+            None if is_single && !has_time && !is_file => Self::Overview,
+            None | Some(Self::Overview) if has_visitors => Self::Visitors,
+            Some(Self::Visitors) => Self::Visitors,
             _ => Self::Everybody,
         }
     }

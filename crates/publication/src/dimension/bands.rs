@@ -38,6 +38,9 @@ pub const GENDERS_PLUS: [&str; 2] = ["F+", "M+"];
 /// The two kinds of day, in code-list order; a public holiday is of the weekend.
 pub const DAY_TYPES: [&str; 2] = ["weekday", "weekend"];
 
+/// The days of the week, as ISO 8601 numbers them from Monday.
+pub(super) const DAYS_OF_WEEK: [&str; 7] = ["1", "2", "3", "4", "5", "6", "7"];
+
 /// Parts of the day, by local hour.
 pub const DAYPARTS: Bands =
     Bands(&[("00-06", 0), ("06-10", 6), ("10-16", 10), ("16-20", 16), ("20-24", 20)]);

@@ -46,7 +46,7 @@ impl Dimension {
     #[must_use]
     pub fn declared_labels(self) -> Vec<String> {
         if self.is_day_of_week() {
-            return super::days_of_week::LABELS.map(str::to_owned).into();
+            return bands::DAYS_OF_WEEK.map(str::to_owned).into();
         }
         declared(self).labels.to_vec()
     }

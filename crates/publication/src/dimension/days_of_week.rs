@@ -4,16 +4,14 @@
 
 use jiff::civil::Date;
 
+use super::bands::DAYS_OF_WEEK;
 use super::{CodeList, Codes, Dimension};
 use crate::period::Period;
-
-/// The labels, as ISO 8601 numbers the days from Monday.
-pub const LABELS: [&str; 7] = ["1", "2", "3", "4", "5", "6", "7"];
 
 /// The label of a date.
 #[must_use]
 pub fn label_of(day: Date) -> &'static str {
-    LABELS[position_of(day)]
+    DAYS_OF_WEEK[position_of(day)]
 }
 
 fn position_of(day: Date) -> usize {
@@ -27,7 +25,7 @@ impl Codes {
     pub fn with_days_of_week(mut self, period: Period, is_loaded: impl Fn(&Date) -> bool) -> Self {
         if let Some(key) = Dimension::DAY_OF_WEEK {
             let positions = period.days().map(|day| is_loaded(&day).then(|| position_of(day)));
-            *self.list_mut(key) = CodeList::grouped(positions, &LABELS.map(str::to_owned));
+            *self.list_mut(key) = CodeList::grouped(positions, &DAYS_OF_WEEK.map(str::to_owned));
         }
         self
     }

@@ -146,7 +146,7 @@ fn a_place_opens_on_its_own_figures(served: &Served) {
 }
 
 /// 1,200 people live in HS2. Half spend each midday in HS1 in 2025, three quarters in 2026, and all from 5 October
-/// until nobody does in December.
+/// until they go to HS3 in December.
 fn write_days(folder: &Path, first: Date, days: usize) {
     fs::create_dir_all(folder.join("events")).unwrap();
     let mut customers = "subscriber_id,account_id,gender,birth_year,postcode,start_date,end_date,user_is_holder,opt_out,consent_vas,sim_role\n".to_owned();
@@ -158,18 +158,19 @@ fn write_days(folder: &Path, first: Date, days: usize) {
         let visitors =
             [date(2026, 1, 1), date(2026, 10, 5)].iter().filter(|it| day >= **it).count() * 300
                 + 600;
-        let visitors = if day < date(2026, 12, 1) { visitors } else { 0 };
+        let visited = if day < date(2026, 12, 1) { "town" } else { "harbour" };
         let start = day.at(1, 0, 0, 0).in_tz("Europe/London").unwrap().timestamp().as_millisecond();
         let mut events = "subscriber_id,event_time,cell_id,mcc\n".to_owned();
         for who in 0..1_200 {
             for hour in [1, 3].into_iter().chain(6..23) {
-                let cell = if who < visitors && (10..15).contains(&hour) { "town" } else { "home" };
+                let cell =
+                    if who < visitors && (10..15).contains(&hour) { visited } else { "home" };
                 writeln!(events, "sim-{who},{},{cell},1", start + hour * 3_600_000).unwrap();
             }
         }
         fs::write(folder.join(format!("events/{day}.csv")), events).unwrap();
     }
-    let cells = "cell_id,latitude,longitude,valid_date_start,valid_date_end\ntown,58.2120,-6.3830,2020-01-01,\nhome,58.3300,-6.3300,2020-01-01,\n";
+    let cells = "cell_id,latitude,longitude,valid_date_start,valid_date_end\ntown,58.2120,-6.3830,2020-01-01,\nharbour,57.8980,-6.8000,2020-01-01,\nhome,58.3300,-6.3300,2020-01-01,\n";
     for (name, text) in
         [("customers.csv", customers.as_str()), ("cells.csv", cells), ("_SUCCESS", "")]
     {
