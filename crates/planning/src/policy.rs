@@ -325,7 +325,9 @@ impl Policy {
         let codes =
             own.codes((&snapshot.geography, &snapshot.sites), &self.coverage, snapshot.period);
         let loaded = snapshot.days(own.product.view);
-        let codes = codes.with_days_of_week(snapshot.period, |day| loaded.contains(day));
+        // Without any day the lists stay whole, so that the refusal names the missing data.
+        let codes = codes
+            .with_days_of_week(snapshot.period, |day| loaded.is_empty() || loaded.contains(day));
         let codes = own.zoned(codes.with_dayparts(&self.dayparts), &snapshot.zones)?;
         let codes =
             own.paired(codes, &snapshot.sites, basis.and_then(|basis| basis.audiences.as_ref()));

@@ -8,7 +8,7 @@ use publication::legacy::is_legacy;
 use publication::{ANY, Manifest};
 
 use super::all_partners::AllPartners;
-use super::visitors::Division;
+use super::visitors::{Division, keep_segments_of_measure};
 use super::{Estimator, Layout};
 use crate::calendar::measured_days;
 use crate::estimate::{Answer, Estimate, State, Support};
@@ -144,6 +144,7 @@ impl<'published> Estimator<'published> {
         let filters = filters_in(request, layout);
         let Some(division) = Division::of(request, layout) else {
             let mut cells = self.read(layout, &filters, request.measure.unit)?;
+            keep_segments_of_measure(request, layout, &mut cells);
             self.bound_hidden_sums(layout, &filters, request.measure.unit, &mut cells)?;
             releases.extend(self.add_silent_crowds(request, layout, &mut cells)?);
             self.add_residents_without_age(layout, &mut cells);

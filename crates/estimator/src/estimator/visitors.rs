@@ -57,6 +57,23 @@ impl Division {
     }
 }
 
+/// In a table by segment and further keys, drops the segments that a measure does not count: residents are no visitors,
+/// and those who only pass through count only where a request names them.
+pub(super) fn keep_segments_of_measure(
+    request: &Request,
+    layout: &Layout<'_>,
+    cells: &mut Vec<Estimate>,
+) {
+    let is_segment = |key: Dimension| key.stored() == Dimension::Segment;
+    let Some(position) = layout.keys().iter().copied().position(is_segment) else { return };
+    let left_out: &[&str] = match request.measure.counted().residents {
+        Residents::LeftOut => &[STAYERS[0], PASSER],
+        Residents::Included if !request.keys().any(is_segment) => &[PASSER],
+        _ => &[],
+    };
+    cells.retain(|cell| !left_out.contains(&cell.labels[position].as_str()));
+}
+
 impl Layout<'_> {
     /// Whether a request would get other figures from a reader who also had the tables that are `absent`: those of a
     /// better product, or the totals to which its visitors are scaled.

@@ -55,3 +55,30 @@ fn those_who_arrive_in_an_evening_are_missed_as_other_visitors_are() {
     let figure = Operator::of([release]).one(&request).figure().unwrap();
     assert!(figure.value > 6_000.0 && figure.high.unwrap() > 13_259.0, "{figure:?}");
 }
+
+#[test]
+fn a_zones_visitors_by_length_of_stay_lack_its_residents_and_those_who_pass() {
+    let segments = (D::ZoneSegment, &["resident", "worker", "visitor", "passer"][..]);
+    let keys = [(D::Zone, &["Centre"][..]), segments, (D::Dwell, &["4-8 h"])];
+    let operator =
+        Operator::of([
+            Release::new("zone_visitors", "2026-10", "1-7").with(&keys, &[], |_| 5_000.0)
+        ]);
+    let of_segments = |measure: &'static Measure, segments: &[&str]| {
+        let request = Request::new(measure).only(D::Zone, ["Centre"]).only(D::Dwell, ["4-8 h"]);
+        let request = if segments.is_empty() {
+            request
+        } else {
+            request.only(D::ZoneSegment, segments.iter().copied())
+        };
+        operator.one(&request).figure().unwrap().value
+    };
+    let everybody = &crate::measure::PEOPLE;
+    for (measure, counted) in [(&VISITORS, &segments.1[1..3]), (everybody, &segments.1[..3])] {
+        assert!(
+            (of_segments(measure, &[]) - of_segments(everybody, counted)).abs() < 1.0,
+            "{}",
+            measure.name
+        );
+    }
+}

@@ -8,6 +8,7 @@ use std::collections::HashMap;
 use std::rc::Rc;
 
 use error::Result;
+use estimator::measure::{PEOPLE, STAYS};
 use estimator::{Against, Basis, Filter, Layout, Measure, Published, Request, When, far_end_of};
 use publication::dimension::{Dimension, Field};
 
@@ -229,9 +230,10 @@ impl<'shelf, 'page> Tables<'shelf, 'page> {
         }
         let confined = line.at.len();
         let assumed = self.assume_the_rest(layout, &mut line)?;
-        // Whoever names no time wants the visitors of whole days, for which those of one hour cannot stand in.
-        if family_of(measure).name == "footfall"
-            && line.at[confined..].iter().any(|(key, _)| key.field() == Field::Hour)
+        // Only people who are present need an instant. For the others, one time cannot stand in for the whole day.
+        let is_of_whole_days =
+            family_of(measure).name == "footfall" || [&PEOPLE, &STAYS].contains(&measure);
+        if is_of_whole_days && line.at[confined..].iter().any(|(key, _)| key.field() == Field::Hour)
         {
             return Ok(None);
         }

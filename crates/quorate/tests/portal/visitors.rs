@@ -114,6 +114,10 @@ fn a_hidden_month_gives_way_to_its_quarter(served: &Served) {
     for first in [date(2026, 11, 2), date(2026, 12, 7)] {
         write_days(&served.data.with_file_name(first.to_string()), first, 7);
         served.run(&format!("ingest ../{first}"), "");
+        if first.month() == 12 {
+            // The empty town looks like an outage.
+            served.run("days accept 2026-12-07..2026-12-10", "");
+        }
         served.run(
             &format!("release run footfall --partial --period {}", first.strftime("%Y-%m")),
             "",
