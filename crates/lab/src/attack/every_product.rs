@@ -27,6 +27,9 @@ pub(super) const ATTACK: Attack = Attack {
     play,
 };
 
+/// A product that matters less could publish nothing of so small a town, and could then not be attacked.
+const IMPORTANCE_MIN: f64 = 0.5;
+
 /// What the releases of both towns published in one cell.
 type Cell = [Vec<f64>; 2];
 
@@ -92,6 +95,12 @@ fn load(program: &Path, more: u32) -> Result<(Instance, Vec<String>), LabError> 
     let instance = Instance::with_defaults(program)?;
     let policy = instance.edit("policy/policy.toml", |it| {
         it["caps"]["rho"] = MOST.to_string().into();
+        let importances = it.get_mut("importance").and_then(toml::Value::as_table_mut);
+        for (_, importance) in importances.into_iter().flatten() {
+            if importance.as_float().is_some_and(|stated| stated < IMPORTANCE_MIN) {
+                *importance = IMPORTANCE_MIN.into();
+            }
+        }
     })?;
     instance.edit("mapping/events.toml", |it| {
         it.insert("keep_visitors".to_owned(), true.into());
