@@ -226,6 +226,13 @@ impl<'shelf, 'page> Names<'shelf, 'page> {
         })
     }
 
+    /// What some subjects lie in, such as the district of a town centre.
+    pub fn larger(&self, subjects: &[Subject]) -> Vec<Subject> {
+        let anchors = subjects.iter().filter_map(Subject::wider);
+        let tokens: Vec<_> = anchors.map(|anchor| anchor.label.token()).collect();
+        self.read(&tokens.join(";")).subjects
+    }
+
     /// A district, a local authority or an own zone, by the key of its people.
     pub fn place(&self, key: Dimension, code: &str) -> Subject {
         let (shelf, gazetteer) = (self.shelf, &self.shelf.visit.portal.gazetteer);

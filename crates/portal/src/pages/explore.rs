@@ -237,6 +237,21 @@ fn draft(shelf: &Shelf<'_>) -> Result<Draft> {
     Ok(Draft { brief, question: statement.map(|statement| (query, statement)) })
 }
 
+/// For a panel with hidden figures, the nearest view that hides none, or else one that hides less.
+pub fn nearest_to(
+    tables: &Tables<'_, '_>,
+    panel: &Panel,
+    id: &'static str,
+) -> Result<Option<Panel>> {
+    let field = |name: &str| {
+        let found = panel.explorer.iter().find(|(field, _)| *field == name);
+        found.map_or("", |(_, value)| value.as_str())
+    };
+    let fitted = fit::estimated(tables, Query::read(tables.names, &field).0)?;
+    let coarser = nearest::nearest(tables, &fitted, None)?.pop();
+    coarser.map(|view| table::panel(tables.shelf, &view, id, Display::default())).transpose()
+}
+
 /// What each measure counts, and when its next figures come.
 pub async fn definitions(Extension(visit): Visiting) -> Answer {
     let families = source::reading(&visit, |visit, source| {

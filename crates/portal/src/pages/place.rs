@@ -19,6 +19,7 @@ use reference::OwnZone;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
+use super::explore;
 use crate::brief::{self, Brief, Label, Panel, Preset, Shelf, Subject, Tables, View};
 use crate::find;
 use crate::page::Answer;
@@ -66,12 +67,9 @@ fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
     let footfall = tables.view(&footfall::FOOTFALL, &subjects)?.unwrap_or_default();
     let chosen = Tab::chosen(shelf, &subjects, &footfall);
     let mut brief = chosen.describe(&tables, &subjects, zone)?;
-    // The address of a table need not name its view.
-    for other in [Tab::Visitors, Tab::Everybody, Tab::Overview] {
-        let table = visit.field("csv");
-        if !table.is_empty() && !brief.has(table) && other != chosen {
-            brief = other.describe(&tables, &subjects, zone)?;
-        }
+    let table = visit.field("csv");
+    if !table.is_empty() && !brief.has(table) {
+        brief.panels.extend(table_elsewhere(&tables, &subjects, zone, table)?);
     }
     let hidden = leave_out_empty_panels(shelf, &mut brief);
     let of_first = footfall.entries.first().filter(|_| footfall.lines[0].series.subject == 0);
@@ -135,6 +133,38 @@ impl Tab {
         brief.panels.extend(tourism::panels(tables, subjects)?);
         Ok(brief)
     }
+}
+
+/// Tables that only files have, each with the panel that it stands in for where that has hidden figures.
+const STAND_INS: [(&str, &str); 2] =
+    [("nearest_days", "week"), ("nearest_hours", "footfall_dayparts")];
+
+/// The table that an address names, if the view that it opens lacks it.
+///
+/// A saved address need not name its view. It may also name a table that only the larger place has, whose rows then
+/// carry that place's name.
+fn table_elsewhere(
+    tables: &Tables<'_, '_>,
+    subjects: &[Subject],
+    zone: Option<&OwnZone>,
+    id: &str,
+) -> Result<Option<Panel>> {
+    if let Some((id, hiding)) = STAND_INS.into_iter().find(|(stand_in, _)| *stand_in == id) {
+        let Some(panel) = table_elsewhere(tables, subjects, zone, hiding)? else { return Ok(None) };
+        return explore::nearest_to(tables, &panel, id);
+    }
+    let larger = tables.names.larger(subjects);
+    for (subjects, zone) in [(subjects, zone), (&larger, None)] {
+        let tabs = [Tab::Visitors, Tab::Everybody, Tab::Overview];
+        for tab in tabs.into_iter().filter(|_| !subjects.is_empty()) {
+            let brief = tab.describe(tables, subjects, zone)?;
+            let mut panels = brief.figures.into_iter().chain(brief.panels);
+            if let Some(panel) = panels.find(|panel| panel.id == id) {
+                return Ok(Some(panel));
+            }
+        }
+    }
+    Ok(None)
 }
 
 /// Returns their names, for one sentence in their place. Files of data keep them, and a map has its outlines to show.

@@ -108,9 +108,10 @@ operated() {
     # These two have their fine tables or their coarse ones, and the coarse ones were recorded.
     sed -i '1,/name = "data"/{/^product\|^purpose/!d}' policy/activity.toml
     sed -i '/^# A part of the day/,/district_day_segment/d' policy/daily_presence.toml
-    sed -i '/^keep_tables/d; s/, optional = true//' policy/inbound.toml
-    local products=(activity catchment daily_presence footfall footfall_profiles inbound mobility place_web present_population profiles trips visitors web_reach web_usage zone_visitors)
-    for product in "${products[@]}"; do sed -i '1i keep_tables = true' "policy/$product.toml"; done
+    local product
+    for product in $(grep -l '^product = ' policy/*.toml); do
+        sed -i -e '1i keep_tables = true' -e '/^keep_tables/d; s/, optional = true//' "$product"
+    done
     quietly ingest ../operator/raw
     quietly zones add town --circle 53.72,-1.86,4000 --snap
     quietly release run --all --period 2026-10

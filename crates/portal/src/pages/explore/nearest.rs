@@ -11,7 +11,7 @@ use publication::dimension::Dimension;
 use super::fit::{Fitted, estimated, fit};
 use crate::brief::query::{Query, family_of};
 use crate::brief::tables::Tables;
-use crate::brief::{Axis, Subject, View};
+use crate::brief::{Axis, View};
 
 pub const STAND_INS: [&Measure; 4] = [&DAILY_VISITORS, &VISITORS, &PRESENT, &PEOPLE];
 
@@ -100,11 +100,7 @@ fn coarser(tables: &Tables<'_, '_>, query: &Query) -> Vec<Query> {
 
 /// The same of what its subjects lie in, such as the district of a town centre.
 pub fn with_larger_subjects(tables: &Tables<'_, '_>, query: &Query) -> Option<Query> {
-    let anchors = query.subjects.iter().filter_map(Subject::wider);
-    let larger = tables
-        .names
-        .read(&anchors.map(|anchor| anchor.label.token()).collect::<Vec<_>>().join(";"))
-        .subjects;
+    let larger = tables.names.larger(&query.subjects);
     (!larger.is_empty()).then(|| Query { subjects: larger, ..query.clone() })
 }
 

@@ -20,7 +20,6 @@ const DAYPARTS: Preset<'_> = Preset {
     id: "footfall_dayparts",
     form: Form::Bars,
     by: &[Key(Dimension::Daypart)],
-
     measures: FOOTFALL.measures,
     ..HOURS
 };
