@@ -1,4 +1,4 @@
-//! Bodies of requests: messages of gRPC with the values of a statement, forms with a file, and credentials.
+//! Bodies of requests: messages of gRPC with the values of a statement, and credentials.
 
 #![no_main]
 
@@ -15,8 +15,6 @@ mod basic;
 mod binding;
 #[path = "../../crates/server/src/flight/framing.rs"]
 mod framing;
-#[path = "../../crates/portal/src/visit/multipart.rs"]
-mod multipart;
 #[path = "shared/panics.rs"]
 mod panics;
 #[path = "../../crates/server/src/flight/values.rs"]
@@ -37,7 +35,6 @@ use api::auth::sasl::{SCRAM_SHA_256_METHOD, SCRAM_SHA_256_PLUS_METHOD};
 fuzz_target!(init: panics::allow_catching(), |data: &[u8]| {
     panics::report_uncaught(|| {
         flight_call(data);
-        form(data);
         credentials(data);
     });
 });
@@ -52,14 +49,6 @@ fn flight_call(body: &[u8]) {
         }
     }
     drop(values.into_row());
-}
-
-/// The first line is the type of the content, which names the boundary.
-fn form(request: &[u8]) -> Option<()> {
-    let (content_type, body) = request.split_at(request.iter().position(|byte| *byte == b'\n')?);
-    let boundary = multipart::boundary(str::from_utf8(content_type).ok()?)?;
-    assert!(multipart::read(body, boundary)?.file.len() < body.len());
-    Some(())
 }
 
 /// What follows `Basic`, or the first message of SCRAM.

@@ -48,7 +48,7 @@ pub(crate) struct TestProgram {
     pub(crate) path: PathBuf,
     /// The folder of its package.
     pub(crate) package: PathBuf,
-    /// That folder's name and the target's, such as `server/wires`.
+    /// That folder's name and the target's, such as `server/protocols`.
     pub(crate) name: String,
 }
 

@@ -60,7 +60,7 @@ pub(crate) struct Arguments {
 pub(crate) struct Tests {
     /// A part of their names, such as `backups::`; of several, any.
     filters: Vec<String>,
-    /// Build and run only the tests of a crate, such as `ingest`, or one program, such as `ingest/door`.
+    /// Build and run only the tests of a crate, such as `ingest`, or one program, such as `ingest/loading`.
     #[arg(long = "in", value_name = "CRATE", value_delimiter = ',')]
     within: Vec<String>,
 }

@@ -298,3 +298,18 @@ fn a_section_belongs_to_the_work_that_is_named_before_it() {
         (vec!["b.md", "../w.rs"], vec!["crates/x/y.rs"], vec!["z.rs"])
     );
 }
+
+#[test]
+fn the_changelog_has_the_next_version_and_each_released_commit() {
+    let read = |page: &str| std::fs::read_to_string(crate::root().join(page)).unwrap();
+    let (changelog, promises) = (read("CHANGELOG.md"), read("docs/compatibility.md"));
+    let (_, list) = promises.split_once("| commit | data format |\n|---|---|\n").unwrap();
+    let rows =
+        list.lines().map_while(|row| row.strip_prefix("| ")?.strip_suffix(" |")?.split_once(" | "));
+    let released: Vec<_> =
+        rows.map(|(commit, format)| format!("{commit} (data format {format})")).collect();
+    let headings: Vec<_> = changelog.lines().filter_map(|line| line.strip_prefix("## ")).collect();
+    assert!(headings[0].starts_with(env!("CARGO_PKG_VERSION")), "{}", headings[0]);
+    assert_eq!(headings[1..], released);
+    assert!(read("docs/releasing.md").contains(concat!("--sign v", env!("CARGO_PKG_VERSION"))));
+}

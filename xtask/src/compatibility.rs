@@ -64,7 +64,7 @@ mod tests {
     fn each_variant_of_the_model_is_released_or_needs_the_feature() {
         let read = |path: &str| std::fs::read_to_string(crate::root().join(path)).unwrap();
         let record = read("xtask/compatibility/src/released/publication.rs");
-        let model = read("crates/publication/src/model.rs");
+        let model = read("crates/publication/src/language/model.rs");
         let lines: Vec<&str> = model.lines().map(str::trim).collect();
         let (mut added, mut enumeration) = (0, "");
         for [before, line] in lines.array_windows() {

@@ -1,4 +1,4 @@
-//! No code tests a product's name to decide what to do; it reads `crates/publication/src/product.rs`.
+//! No code tests a product's name to decide what to do; it reads `crates/publication/src/language/product.rs`.
 //!
 //! Asking for a product by its name, as in `policy.product("trips")`, is no such test.
 
@@ -84,7 +84,7 @@ fn no_source_tests_the_name_of_a_product() {
     }
     assert!(
         found.is_empty(),
-        "declare a property in crates/publication/src/product.rs for {found:#?}"
+        "declare a property in crates/publication/src/language/product.rs for {found:#?}"
     );
 }
 

@@ -51,7 +51,7 @@ pub(crate) fn run(root: &Path) -> Outcome {
         .map_err(|cause| format!("a recipe breaks a released item: {cause}"))?;
     println!("compatible: {} recipes", examples.len());
     // With a test and with xtask, as in the checks: other targets would build the libraries again.
-    let build = ["build", "--locked", "--workspace", "--bins", "--test", "door"];
+    let build = ["build", "--locked", "--workspace", "--bins", "--test", "loading"];
     succeeds(cargo(copy.path()).args(build).env("CARGO_TARGET_DIR", &target))?;
     for Example { recipe, check, .. } in &examples {
         let mut shell = plain("bash");

@@ -9,10 +9,11 @@ use estimator::{Basis, Estimator, Measure, Request};
 use publication::ANY;
 use publication::dimension::Dimension;
 use serde::{Deserialize, Serialize};
+use support::float;
 
 use crate::score::{FLOOR, weighted_median};
 use crate::world::Figure;
-use crate::{Result, World, float};
+use crate::{Result, World};
 
 /// The scores of each measure, by its name.
 pub type MeasureScores = BTreeMap<String, MeasureScore>;

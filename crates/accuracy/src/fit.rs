@@ -8,9 +8,10 @@ use std::collections::BTreeMap;
 use estimator::{Basis, Z95};
 use publication::uncertainty::{ErrorModel, Term, noise_deviations};
 use serde::{Deserialize, Serialize};
+use support::float;
 
 use crate::score::{interval_score, is_scored, weighted_median, weights};
-use crate::{Result, World, float};
+use crate::{Result, World};
 
 /// By what share of itself a number may move in each round.
 const SPANS: [f64; 6] = [0.6, 0.4, 0.2, 0.1, 0.05, 0.03];

@@ -18,8 +18,3 @@ pub use self::world::World;
 
 /// Any failure, with a message for the developer.
 pub type Result<T> = std::result::Result<T, Box<dyn std::error::Error>>;
-
-/// A count as a floating-point number.
-fn float(count: usize) -> f64 {
-    u32::try_from(count).map_or(f64::from(u32::MAX), f64::from)
-}

@@ -12,6 +12,7 @@ use accuracy::statements::{self, Tallies};
 use accuracy::{Result, World, fit, page};
 use clap::{Parser, ValueEnum};
 use estimator::Basis;
+use pages::terminal::Table;
 
 /// Scores the estimator on worlds of bench/worlds/make.py, or fits its error model to them.
 #[derive(Parser)]
@@ -82,7 +83,7 @@ fn fit_to(worlds: &[World]) -> Result<()> {
     )?;
     for (family, left_out) in &fit.left_out {
         println!(
-            "{family:<36}{:>7} cells, hold {:.3}, width {:.2}, score {:.2}",
+            "{family:<36}{:>7} cells, coverage {:.3}, relative width {:.2}, score {:.2}",
             left_out.cells, left_out.hold, left_out.width, left_out.score
         );
     }
@@ -105,7 +106,7 @@ fn cells_of(worlds: &[World]) -> Result<Vec<ScoredCell>> {
 fn score(worlds: &[World], by_figure: bool) -> Result<()> {
     let cells = cells_of(worlds)?;
     let headline = || cells.iter().filter(|cell| cell.is_of_headline());
-    println!("{:<52}{:>7}   released: score, hold, width, found/true   estimated", "", "cells");
+    println!("{:<52}{:>7}   released: score, coverage, width, bias   estimated", "", "cells");
     board(headline(), |_| "customers, products of place".to_owned());
     board(headline(), |cell| format!("  {}", cell.world));
     board(headline(), |cell| format!("  {}", cell.kind));
@@ -151,14 +152,11 @@ fn score_statements(worlds: &[World]) -> Result<()> {
     for world in worlds {
         statements::score(world, &mut tallies)?;
     }
-    println!("{:<64}{:>8}{:>8}", "", "stated", "right");
+    let mut table = Table::new(["", "stated", "right", "share"], 1..4);
     for (kind, tally) in tallies {
-        println!(
-            "{kind:<64}{:>8}{:>8}{:>6} %",
-            tally.stated,
-            tally.right,
-            100 * tally.right / tally.stated
-        );
+        let share = format!("{} %", 100 * tally.right / tally.stated);
+        table.row([kind, tally.stated.to_string(), tally.right.to_string(), share]);
     }
+    print!("{table}");
     Ok(())
 }

@@ -10,9 +10,10 @@ use std::collections::BTreeMap;
 
 use estimator::{Basis, Model};
 use serde::{Deserialize, Serialize};
+use support::float;
 
 use crate::world::Judged;
-use crate::{Result, World, float};
+use crate::{Result, World};
 
 /// Every number is taken as the floor at least.
 pub(crate) const FLOOR: f64 = 50.0;
@@ -107,7 +108,7 @@ pub(crate) fn is_scored(judged: &Judged<'_>) -> bool {
 pub(crate) fn weights(cells: &[Judged<'_>]) -> Vec<f64> {
     let mut sizes = BTreeMap::new();
     for judged in cells {
-        *sizes.entry(judged.figure).or_insert(0) += 1;
+        *sizes.entry(judged.figure).or_insert(0_usize) += 1;
     }
     cells.iter().map(|judged| float(sizes[judged.figure]).sqrt().recip()).collect()
 }

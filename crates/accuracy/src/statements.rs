@@ -18,9 +18,10 @@ use jiff::ToSpan;
 use jiff::civil::Date;
 use publication::dimension::{DAY_TYPES, Dimension};
 use serde::{Deserialize, Serialize};
+use support::float;
 
 use self::risen::Risen;
-use crate::{Result, World, float, world};
+use crate::{Result, World, world};
 
 /// The rise that should be called.
 const RISE: f64 = 1.2;

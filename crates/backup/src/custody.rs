@@ -15,7 +15,7 @@ use serde::{Deserialize, Serialize};
 use vault::Vault;
 use vault::clock::Clock;
 use vault::instance::{Instance, private_folder};
-use vault::keys::{Kept, PseudonymKey, checkpoint_signer, life};
+use vault::keys::{PseudonymKey, RetentionClass, checkpoint_signer, life};
 use vault::lock::Reading;
 use zeroize::Zeroizing;
 
@@ -132,7 +132,7 @@ fn make_ahead(instance: &Instance, folder: &Path) -> Result<()> {
     let vault = Vault::open(instance)?;
     vault.periods()?.into_iter().try_for_each(|month| {
         // The earlier file may have the only copy of a key that is lost.
-        vault.keys(month, &Kept::ALL)?;
+        vault.keys(month, &RetentionClass::ALL)?;
         key::read_or_make(&life::backup_key(folder, month)).map(drop)
     })
 }

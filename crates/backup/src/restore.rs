@@ -20,7 +20,7 @@ use vault::clock::Clock;
 use vault::exclusions::{KeyFolder, note_restore};
 use vault::instance::format::CURRENT;
 use vault::instance::{Instance, private_folder, set_keys_dir};
-use vault::keys::{self, Kept, life};
+use vault::keys::{self, RetentionClass, life};
 
 use crate::age::Secret;
 use crate::archive::Reader;
@@ -293,7 +293,7 @@ fn fill(opened: Opened, root: &Path, keys: &Path) -> Result<Instance> {
     keys::check(&instance)?;
     for month in vault.periods()? {
         // Without its stays a month can still be used.
-        vault.keys(month, &[Kept::People, Kept::Rows])?;
+        vault.keys(month, &[RetentionClass::People, RetentionClass::Rows])?;
     }
     Ok(instance)
 }

@@ -4,47 +4,21 @@
 //! charged before space for its result is reserved and the count is done; nothing is drawn before the
 //! charge is durable. Only a plan with coarse totals or a calibration is counted again, after its charge.
 
-mod allocation;
-mod allocation_basis;
-mod answers;
-mod calendar;
-mod calibration;
-pub(crate) mod clock;
-mod compare;
-mod counting;
-mod earlier;
-mod executor;
-mod extension;
-mod folder_listing;
-mod foreseen;
-mod grounded;
-mod incident;
-pub(crate) mod instalments;
-mod left;
-mod look_back;
-mod outages;
-mod outlines;
-pub(crate) mod owed;
-mod own_release;
-mod pool_basis;
-mod product;
-pub(crate) mod published;
-mod question;
-mod ready;
-mod recovery;
-mod release;
-mod reuse;
-mod round;
-mod sealed_result;
-mod series;
-mod standing;
-mod top_up;
+mod history;
+
+mod stored;
+
+mod preparation;
+
+mod execution;
+
+mod budget;
+
+mod passes;
+
+mod requests;
+
 pub mod upgrade;
-mod wanted_rows;
-mod weighers;
-mod weights;
-mod zone_masts;
-mod zones;
 
 #[cfg(test)]
 mod concurrency_tests;
@@ -81,30 +55,34 @@ pub use crate::governance::rights::hold_ledger;
 pub use crate::governance::rights::{RestoredRights, record_rights, restored_rights};
 pub use crate::governance::rules::PolicyDifference;
 pub use access::Use;
-pub(crate) use allocation::absence_in;
-pub use allocation::{MonthPrices, absence, priced};
-pub(crate) use allocation_basis::public_customers;
-pub use answers::Answers;
-pub use calendar::{DueProducts, due_products};
+pub(crate) use budget::allocation::absence_in;
+pub use budget::allocation::{MonthPrices, absence, priced};
+pub use budget::calendar::{DueProducts, due_products};
+pub use budget::left::left_for_products;
+pub(crate) use budget::owed;
 pub use clock::check_not_behind;
-pub use compare::{Comparison, compare, compare_all};
-pub use counting::Batch;
-pub use earlier::Earlier;
-pub use executor::Cost;
-pub use extension::Due;
+pub use execution::executor::Cost;
+pub(crate) use history::allocation_basis::public_customers;
+pub(crate) use history::clock;
+pub use history::earlier::Earlier;
+pub(crate) use history::instalments;
+#[doc(hidden)]
+pub use history::pool_basis::pool_basis;
+pub(crate) use history::published;
 pub use instalments::Series;
-pub use left::left_for_products;
 pub(crate) use owed::{charges_in_span, kept_until};
+pub use passes::compare::{Comparison, compare, compare_all};
+pub use passes::counting::Batch;
 pub use planning::measured_zones::measurement_of;
 pub use planning::partner::{Months, Partner, Places};
 pub use planning::party::{Party, Who, of_access};
+pub use preparation::ready::Seen;
+pub use requests::product::{check_grounded, check_series, stands};
 #[doc(hidden)]
-pub use pool_basis::pool_basis;
-pub use product::{check_grounded, check_series, stands};
-pub use ready::Seen;
-#[doc(hidden)]
-pub use round::RoundRelease;
-pub use standing::Standing;
+pub use requests::round::RoundRelease;
+pub use requests::standing::Standing;
+pub use stored::answers::Answers;
+pub use stored::extension::Due;
 pub use vault::books::{books, ledger_error, read_ledger, verify_ledger};
 
 use std::sync::Arc;

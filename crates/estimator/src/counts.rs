@@ -18,12 +18,12 @@ use publication::dimension::dayparts::{self, Dayparts};
 use publication::dimension::{DAY_TYPES, Dimension};
 use publication::uncertainty::Family;
 use serde::{Deserialize, Serialize};
+use support::float;
 
 pub use self::calibration::Calibration;
 pub use self::check::{COUNTS_MIN, Check, Comparison, KindSummary};
 use crate::estimate::Estimate;
 use crate::estimator::Estimator;
-use crate::float;
 use crate::measure::{DAILY_TRIPS, PRESENT, VISITS};
 use crate::quantity::Quantity;
 use crate::request::{Request, When, far_end_of, refusal};

@@ -6,10 +6,10 @@ use publication::dimension::Dimension;
 use publication::share_guard::NoisyCount;
 use publication::{Manifest, Ratio};
 use serde::{Deserialize, Serialize};
+use support::float;
 
 pub use self::comparison::{Break, Change, Comparison};
 use crate::correction::Correction;
-use crate::float;
 use crate::measure::Unit;
 use crate::published::Basis;
 use crate::quantity::{Quantity, Source};

@@ -6,12 +6,13 @@ use std::collections::BTreeMap;
 use error::Result;
 use publication::dimension::{Dimension, dayparts};
 use serde::Serialize;
+use support::float;
 
+use crate::Z95;
 use crate::estimate::{Answer, Estimate, State};
 use crate::estimator::Estimator;
 use crate::quantity::Quantity;
 use crate::request::{Against, Request, When};
-use crate::{Z95, float};
 
 /// The largest of some estimates.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

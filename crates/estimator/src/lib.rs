@@ -54,8 +54,3 @@ pub use self::request::{Against, Filter, Form, Request, When, far_end_of};
 pub use self::sheet::SheetTable;
 
 pub use publication::uncertainty::Z95;
-
-/// A count as a floating-point number.
-pub(crate) fn float(count: impl TryInto<u32>) -> f64 {
-    count.try_into().map_or(f64::from(u32::MAX), f64::from)
-}

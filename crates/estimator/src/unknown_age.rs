@@ -13,8 +13,8 @@ use std::collections::{BTreeMap, HashMap};
 use publication::customers::{CustomerKind, PREFIX};
 use publication::dimension::{Codes, Dimension};
 use publication::{ALL, Manifest, QualityRecord, Ratio, Share, Sheet};
+use support::float;
 
-use crate::float;
 use crate::weights::sectors_by_label;
 
 /// Where they are only assumed to live as the other customers do, a place may have this share more or fewer of them.

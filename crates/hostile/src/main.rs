@@ -13,7 +13,7 @@
 
 mod attacks;
 mod honest;
-#[path = "../../server/tests/wires/raw.rs"]
+#[path = "../../server/tests/protocols/raw.rs"]
 #[expect(dead_code, reason = "tests use the rest")]
 mod raw;
 mod served;

@@ -1,4 +1,4 @@
-//! The door: loads source files into the vault and removes their identifiers.
+//! Loads source files into the vault and removes their identifiers.
 //!
 //! The modules are the stages of a record, in order, and each imports only those above it. ARCHITECTURE.md follows one
 //! record through them. A load begins at [`ingest`]. Mappings: docs/mapping.md.

@@ -6,9 +6,10 @@
 
 use serde::Serialize;
 use statrs::function::beta::beta_reg;
+use support::float;
 
 use crate::interval::{Interval, TAIL};
-use crate::number::{real, whole};
+use crate::number::whole;
 
 /// One round: whom it was about, how the coin fell, and how sure of heads the attacker was.
 #[derive(Clone, Copy, Debug)]
@@ -54,11 +55,11 @@ impl Curve {
         let scores = Scores::of(guesses.iter());
         let right = guesses.iter().filter(|it| (it.score > 0.0) == it.heads).count();
         let alarms = |scores: &[f64]| {
-            [scores.iter().filter(|it| **it > 0.0).count(), scores.len()].map(real)
+            [scores.iter().filter(|it| **it > 0.0).count(), scores.len()].map(float)
         };
         Self {
             rounds: guesses.len(),
-            accuracy: Interval::of_share(real(right), real(guesses.len())),
+            accuracy: Interval::of_share(float(right), float(guesses.len())),
             auc: scores.auc(),
             advantage: Interval::of_difference(alarms(&scores.heads), alarms(&scores.tails)),
             true_alarms_at_1_percent: scores.true_alarms(100),
@@ -104,11 +105,11 @@ impl Scores {
         let won = |score: &f64| {
             let below = self.tails.partition_point(|it| it < score);
             let tied = self.tails.partition_point(|it| it <= score) - below;
-            real(below) + real(tied) / 2.0
+            float(below) + float(tied) / 2.0
         };
         let won: f64 = self.heads.iter().map(won).sum();
-        let pairs = real(self.heads.len().min(self.tails.len()));
-        let share = won / (real(self.heads.len()) * real(self.tails.len())).max(1.0);
+        let pairs = float(self.heads.len().min(self.tails.len()));
+        let share = won / (float(self.heads.len()) * float(self.tails.len())).max(1.0);
         Interval::of_share(share * pairs, pairs)
     }
 
@@ -118,14 +119,18 @@ impl Scores {
     /// score, which is binomial, and half to the share of heads above it.
     fn true_alarms(&self, of: usize) -> Option<Interval> {
         let tails = self.tails.len();
-        let allowed = Some(whole(real(tails) / real(of))).filter(|it| *it > 0)?;
+        let allowed = Some(whole(float(tails) / float(of))).filter(|it| *it > 0)?;
         let above = |rank: usize| {
             let missed = self.heads.partition_point(|it| *it <= self.tails[tails - 1 - rank]);
-            Interval::with_tail(real(self.heads.len() - missed), real(self.heads.len()), TAIL / 2.0)
+            Interval::with_tail(
+                float(self.heads.len() - missed),
+                float(self.heads.len()),
+                TAIL / 2.0,
+            )
         };
         // How often the score of this rank lets more false alarms through than are allowed.
         let too_low =
-            |rank: &usize| beta_reg(real(tails - rank), real(rank + 1), 1.0 - 1.0 / real(of));
+            |rank: &usize| beta_reg(float(tails - rank), float(rank + 1), 1.0 - 1.0 / float(of));
         let strict = (0..allowed).rev().find(|it| too_low(it) <= TAIL / 2.0);
         let lax = (allowed..tails).find(|it| too_low(it) >= 1.0 - TAIL / 2.0);
         Some(Interval {

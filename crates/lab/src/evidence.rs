@@ -6,12 +6,12 @@ mod sections;
 
 use ledger::evidence::{Coverage, Evidence, Outcome, PrivacyLoss, ProductLoss, Subject, Wanted};
 use privacy::{Budget, accounting, conversion};
+use support::float;
 
 use crate::engine::{Engine, Sheet, Source};
 use crate::game::{Layer, Measure, Row};
 use crate::guarantee::Guarantee;
 use crate::interval::Interval;
-use crate::number::real;
 use crate::report::{Played, Report};
 
 /// What evidence says about the instance that it is for.
@@ -180,7 +180,7 @@ fn rounded_up(epsilon: f64) -> f64 {
 
 fn coverage(engine: &Engine, (source, sheets): &(Source, Vec<Sheet>)) -> Coverage {
     let [contained, intervals] = engine.intervals(sheets);
-    let Interval { low, high, .. } = Interval::of_share(real(contained), real(intervals));
+    let Interval { low, high, .. } = Interval::of_share(float(contained), float(intervals));
     Coverage { release: source.name(), intervals, contained, low, high }
 }
 

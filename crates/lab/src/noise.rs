@@ -9,11 +9,12 @@ use fastrand::Rng;
 use privacy::{
     CellLimit, ClippedVector, DiscreteGaussian, Entropy, Floor, OutOfRange, Quorum, Rho, Variance,
 };
+use support::float;
 
 use crate::engine::{Engine, Sheet, Source};
 pub use crate::error::LabError;
 use crate::guarantee::Guarantee;
-use crate::number::{rho, signed};
+use crate::number::rho;
 
 /// The laboratory as attacks see it.
 pub struct Lab<'entropy> {
@@ -127,7 +128,7 @@ impl<'entropy> Lab<'entropy> {
     /// Each count with noise of its own.
     pub(crate) fn noisy(&mut self, noise: Noise, counts: &[u32]) -> Result<Vec<f64>, LabError> {
         let noise = DiscreteGaussian::new(self.spent(noise)?.variance()?);
-        let draw = |count: &u32| Ok(f64::from(*count) + signed(noise.sample(self.entropy)?));
+        let draw = |count: &u32| Ok(f64::from(*count) + float(noise.sample(self.entropy)?));
         counts.iter().map(draw).collect()
     }
 
@@ -139,7 +140,7 @@ impl<'entropy> Lab<'entropy> {
     ) -> Result<Vec<f64>, LabError> {
         let mechanism = ClippedVector::new(norm, self.really_spent(rho)?)?;
         let sum: Vec<i64> = sum.iter().copied().map(i64::from).collect();
-        Ok(mechanism.release(&sum, self.entropy)?.into_iter().map(signed).collect())
+        Ok(mechanism.release(&sum, self.entropy)?.into_iter().map(float).collect())
     }
 
     /// Each count as the kernel's gate lets it pass, at δ = 10⁻¹², or not.

@@ -2,6 +2,7 @@
 
 use std::time::Instant;
 
+use pages::terminal::Table;
 use serde::Serialize;
 
 use crate::attack::Attack;
@@ -116,16 +117,15 @@ fn describe(game: &Game) -> String {
         game.question, game.world, game.queries, game.answers, game.seconds
     );
     let is_coin = game.rows.iter().any(|it| it.curve.is_some());
-    let mut line =
-        |release: &str, [value, limits, wanted]: [&str; 3], figures: [String; 5], end| {
-            let mut line = format!("  {release:<38}{value:>13}{limits:>17}{wanted:>9}");
-            let figures = figures.iter().zip([11, 7, 8, 10, 7]).filter(|_| is_coin);
-            figures.for_each(|(it, width)| line += &format!("{it:>width$}"));
-            text += format!("{line}  {end}").trim_end();
-            text.push('\n');
-        };
+    let cells = |release: &str, bounds: [&str; 3], figures: [String; 5], verdict: &str| {
+        let figures = figures.iter().map(String::as_str).filter(|_| is_coin);
+        let all = [release].into_iter().chain(bounds).chain(figures).chain([verdict]);
+        all.map(str::to_owned).collect::<Vec<_>>()
+    };
     let figures = ["advantage", "AUC", "at 1 %", "at 0.1 %", "worst"].map(str::to_owned);
-    line("release", [game.measure.name(), "99.9 % limits", "bound"], figures, "verdict");
+    let headings =
+        cells("release", [game.measure.name(), "99.9 % limits", "bound"], figures, "verdict");
+    let mut table = Table::new(&headings, 1..headings.len() - 1).indented();
     let shown = |it: Option<f64>| it.map_or_else(|| "–".to_owned(), |it| format!("{it:.3}"));
     for row in &game.rows {
         let wanted = match row.wanted {
@@ -143,13 +143,14 @@ fn describe(game: &Game) -> String {
         });
         let figures = figures.map(|it| shown(it.map(|it| it.value)));
         let value = shown(Some(row.reached.value));
-        line(&row.release, [&value, &limits, &wanted], figures, row.verdict.told());
+        table.row(cells(&row.release, [&value, &limits, &wanted], figures, row.verdict.told()));
         if let Some(it) = row.bounds {
             let (few, fewer) = (it.true_alarms_at_1_percent, it.true_alarms_at_01_percent);
             let figures = [it.advantage, it.auc, few, fewer, it.auc].map(|it| shown(Some(it)));
-            line("  any attack, at most", [""; 3], figures, "");
+            table.row(cells("  any attack, at most", [""; 3], figures, ""));
         }
     }
+    text += &table.to_string();
     text
 }
 

@@ -3,41 +3,15 @@
 //! One pass over rows sorted by person serves any number of plans; nothing here draws noise, and nothing here can print
 //! what it counted.
 
-mod blocks;
-mod bound_and_count;
-mod bounded;
-mod consent;
-mod counters;
-mod crossing;
-mod crowd_cells;
-mod derived_row;
-pub(crate) mod headcount;
-mod homes;
-mod inputs;
-mod joint;
-mod kept;
-mod layout;
-pub(crate) mod learning;
-mod legacy;
-mod list_cells;
-mod marginal;
-mod month;
-mod night_home_row;
-mod paged;
-mod person;
-mod pooled_cells;
-mod ranges;
-mod recall;
-mod row_map;
-mod scan;
-mod settings;
-mod site_uses;
-mod sorted_rows;
-mod stage;
-mod tally;
-mod terms;
-pub(crate) mod weighting;
-mod withheld;
+mod rows;
+
+mod reading;
+
+mod deriving;
+
+mod bounding;
+
+mod passes;
 
 use std::ops::Range;
 use std::path::{Path, PathBuf};
@@ -52,22 +26,28 @@ use privacy::BoundingKey;
 use vault::Snapshot;
 use vault::shelf::Shelf;
 
-use bound_and_count::{Whom, fitting};
-pub(crate) use bounded::Bounded;
-pub(crate) use counters::{Counters, Counts, QualityCounts};
-pub use homes::homes_for_next_month;
-#[doc(hidden)]
-pub use inputs::reads_night_homes;
-pub use legacy::{Constants, Counting};
-pub use ranges::{count_all_on, count_on, count_range};
-use recall::Use;
-use settings::Settings;
-#[doc(hidden)]
-pub use stage::Stage;
-#[doc(hidden)]
-pub use withheld::withheld_districts;
+pub(crate) use bounding::bounded::Bounded;
+pub(crate) use bounding::counters::{Counters, Counts, QualityCounts};
+pub(crate) use bounding::headcount;
+pub(crate) use bounding::learning;
 #[cfg(test)]
-pub(crate) use {person::Person, tally::Tally, tally::TallySpec};
+pub(crate) use bounding::tally::{Tally, TallySpec};
+use passes::bound_and_count::{self, Whom, fitting};
+pub use passes::homes::homes_for_next_month;
+use passes::placements::PlacementTables;
+pub use passes::ranges::{count_all_on, count_on, count_range};
+use passes::recall::Use;
+use passes::settings::Settings;
+#[doc(hidden)]
+pub use reading::inputs::reads_night_homes;
+#[doc(hidden)]
+pub use reading::withheld::withheld_districts;
+pub use rows::legacy::{Constants, Counting};
+#[cfg(test)]
+pub(crate) use rows::person::Person;
+#[doc(hidden)]
+pub use rows::stage::Stage;
+pub(crate) use rows::weighting;
 
 /// Exact aggregates. No `Debug`, `Display` or `Serialize`: cannot be logged or sent.
 ///
@@ -211,7 +191,7 @@ pub fn count_all(
 ) -> Result<Vec<Sealed>> {
     let settings = Settings::of(plans.iter().map(|it| (it.0, it.1.clone().into())), snapshot)?;
     let keys: Vec<_> = plans.iter().map(|it| it.2).collect();
-    pass((&settings, &keys), snapshot, (effort, Instant::now()), None)
+    pass((&settings, &keys), snapshot, (effort, Instant::now()), (None, None))
 }
 
 /// Counts as [`count_here`] does. Stays, trips and night homes are taken from the `shelf`, or else derived and put there.
@@ -229,7 +209,7 @@ pub fn count_with(
     only(count_all_with(shelf, &[(plan, stage.into(), key)], (snapshot, effort), check)?)
 }
 
-/// Counts as [`count_all`] does, and uses the `shelf` as [`count_with`] does.
+/// Counts as [`count_all`] does, and uses the `shelf` as [`count_with`] does. Products of stays keep only their placements there.
 ///
 /// # Errors
 /// As [`count_with`].
@@ -243,19 +223,29 @@ pub fn count_all_with(
     let begun = Instant::now();
     let keys: Vec<_> = plans.iter().map(|(.., key)| *key).collect();
     let counts = || plans.iter().map(|(plan, stage, _)| (*plan, stage.clone().into()));
-    let count = |settings: &Settings, shelf: Option<Use<'_>>| {
+    let is_question = plans.iter().any(|(plan, ..)| plan.is_question());
+    let count = |settings: &Settings, using: Option<Use<'_>>| {
         check(&settings.sources.paths.iter().map(PathBuf::as_path).collect::<Vec<_>>())?;
-        pass((settings, &keys), snapshot, (effort, begun), shelf)
+        let is_recalled = matches!(using, Some(Use::Read(..)));
+        let placements = (!is_recalled)
+            .then(|| PlacementTables::of(shelf, settings, snapshot, is_question))
+            .flatten();
+        pass_with_placements((settings, &keys), snapshot, (effort, begun), (using, placements))
     };
-    let recalling = Some(Settings::recalling(counts(), snapshot)?).filter(Settings::is_kept);
+    // Products of stays share one reading of the month, which gives them the night homes too.
+    let may_recall = is_question || plans.iter().all(|(plan, ..)| !plan.view.is_of_stays());
+    let recalling = may_recall
+        .then(|| Settings::recalling(counts(), snapshot))
+        .transpose()?
+        .filter(Settings::is_kept);
     if let Some(recalling) = &recalling {
         // A cohort has days of its own, and so has each of several plans.
-        let has_cohort_of_stays = |count: &settings::Count| {
+        let has_cohort_of_stays = |count: &passes::settings::Count| {
             count.cohorts.iter().any(|(cohort, _)| cohort.derived.is_some())
         };
         let asked = match plans {
             [(plan, ..)] if !recalling.counts.iter().any(has_cohort_of_stays) => {
-                inputs::days_asked(plan)?
+                reading::inputs::days_asked(plan)?
             }
             _ => Vec::new(),
         };
@@ -279,7 +269,7 @@ pub fn prepare(
     check: &dyn Fn(&[&Path]) -> Result<()>,
 ) -> Result<()> {
     let settings = Settings::deriving(snapshot, stage)?;
-    let is_there = |range: &Range<u32>| recall::is_complete(shelf, &settings, range);
+    let is_there = |range: &Range<u32>| passes::recall::is_complete(shelf, &settings, range);
     if ranges(snapshot.persons, threads).iter().all(is_there)
         || !make_room(shelf, snapshot, settings.derived.len())
     {
@@ -287,13 +277,34 @@ pub fn prepare(
     }
     check(&settings.sources.paths.iter().map(PathBuf::as_path).collect::<Vec<_>>())?;
     let effort = Effort::of(threads, None);
-    pass((&settings, &[]), snapshot, (&effort, Instant::now()), Some(Use::Write(shelf))).map(drop)
+    let kept = (Some(Use::Write(shelf)), PlacementTables::of(shelf, &settings, snapshot, false));
+    pass_with_placements((&settings, &[]), snapshot, (&effort, Instant::now()), kept).map(drop)
 }
 
 /// Whether the disk holds so many derived lists of a month.
 fn make_room(shelf: &Shelf, snapshot: &Snapshot, lists: usize) -> bool {
     let tables = u64::try_from(lists * snapshot.stays.days.len()).unwrap_or_default();
-    shelf.make_room(recall::BYTES_MAX * tables * u64::from(snapshot.persons)).unwrap_or(false)
+    shelf
+        .make_room(passes::recall::BYTES_MAX * tables * u64::from(snapshot.persons))
+        .unwrap_or(false)
+}
+
+/// A pass that uses the kept placements. If it fails they may be damaged, so it is made once more without them.
+fn pass_with_placements(
+    plans: (&Settings, &[BoundingKey]),
+    snapshot: &Snapshot,
+    (effort, begun): (&Effort<'_>, Instant),
+    (shelf, tables): (Option<Use<'_>>, Option<PlacementTables<'_>>),
+) -> Result<Vec<Sealed>> {
+    let count = || pass(plans, snapshot, (effort, begun), (shelf, tables.as_ref()));
+    count().or_else(|cause| {
+        in_time(begun, effort.limit)?;
+        let ranges = ranges(snapshot.persons, effort.threads);
+        let removed = ranges
+            .iter()
+            .filter(|range| tables.as_ref().is_some_and(|tables| tables.remove(range)));
+        if removed.count() > 0 { count() } else { Err(cause) }
+    })
 }
 
 /// Counts each range of people on a thread of its own, and adds them up.
@@ -301,7 +312,7 @@ fn pass(
     (settings, keys): (&Settings, &[BoundingKey]),
     snapshot: &Snapshot,
     (effort, begun): (&Effort<'_>, Instant),
-    shelf: Option<Use<'_>>,
+    (shelf, tables): (Option<Use<'_>>, Option<&PlacementTables<'_>>),
 ) -> Result<Vec<Sealed>> {
     if snapshot.persons == 0 {
         return settings.counters().map(sealed);
@@ -318,7 +329,14 @@ fn pass(
         let (whom, memory) = (Whom::of(settings, snapshot, range), effort.memory / ranges.len());
         let kept = shelf.map(|it| it.open(settings, range)).transpose()?.unwrap_or_default();
         let recall = shelf.map(|it| it.begin((settings, range), &kept)).transpose()?;
-        bound_and_count::count((settings, keys), (&files, range, &whom), (memory, recall), go_on)
+        let placed = tables.and_then(|tables| tables.open(range));
+        let placements = tables.map(|tables| tables.begin(range, placed.as_ref())).transpose()?;
+        bound_and_count::count(
+            (settings, keys),
+            (&files, range, &whom),
+            (memory, recall, placements.unwrap_or_default()),
+            go_on,
+        )
     };
     let counted: Vec<_> = std::thread::scope(|scope| {
         let start = |it| std::thread::Builder::new().spawn_scoped(scope, move || count(it));
@@ -345,7 +363,7 @@ fn pass(
 /// # Errors
 /// `P03` for a day that is not on the list.
 pub fn tables_of<'own>(plan: &PrivatePlan, snapshot: &'own Snapshot) -> Result<Vec<&'own Path>> {
-    let inputs = plan.passes().into_iter().map(|it| inputs::of(&it, snapshot));
+    let inputs = plan.passes().into_iter().map(|it| reading::inputs::of(&it, snapshot));
     Ok(inputs.collect::<Result<Vec<_>>>()?.iter().flatten().map(|it| it.path).collect())
 }
 

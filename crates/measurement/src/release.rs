@@ -5,37 +5,13 @@
 //! (ARCHITECTURE.md, invariant 2). The histogram of cells per person is drawn first, and L is chosen from it.
 //! Proof: release.md. Source: privacy model §3, §6, §8.
 
-mod audit;
-mod bands;
-mod bases;
-mod calibration;
-mod cell_index;
-mod coarse_totals;
-mod containment;
-mod copies;
-mod customer_kinds;
-mod declared;
-mod figures;
-mod guard;
-mod heads;
-mod left_alone;
-mod mirrored;
-mod near_duplicate;
-mod non_nested;
-mod overlapping;
-mod packing;
-mod pairs;
-mod person_days;
-mod projection;
-mod quality;
-mod quantiles;
-mod rescale;
-mod row_quantiles;
-mod sparse_table;
-mod structural_zeros;
-mod sums;
-mod suppress;
-mod top_up;
+mod structure;
+
+mod draws;
+
+mod suppression;
+
+mod consistency;
 
 use std::collections::BTreeSet;
 
@@ -46,17 +22,17 @@ use privacy::{Entropy, EntropyFailed, ShownBefore};
 use publication::{Calibration, Publication};
 
 use crate::count::{Bounded, Counts, Sealed};
+use draws::sums::Gates;
 use error::{Error, Result};
 use planning::plan::{Draws, Mechanism, Opened, PrivatePlan};
-use sums::Gates;
 
 #[doc(hidden)]
-pub use calibration::release_after_learning;
-pub use calibration::release_calibrated;
-pub use coarse_totals::release_after_totals;
-pub use quality::{Bounding, Quality};
-pub use quantiles::Ranked;
-pub use sums::Summed;
+pub use draws::calibration::release_after_learning;
+pub use draws::calibration::release_calibrated;
+pub use draws::coarse_totals::release_after_totals;
+pub use draws::quality::{Bounding, Quality};
+pub use draws::quantiles::Ranked;
+pub use draws::sums::Summed;
 
 /// Cells that have a quorum, noised and paid for: the only thing that may leave.
 #[derive(Clone, Debug)]
@@ -183,11 +159,11 @@ fn drawn_on(
         let due = (0..).take(counts.len()).filter(|it| is_due(*it));
         tables.push(draw_some(mechanism, counts, due, entropy)?.0);
     }
-    let mut outcome = suppress::Outcome::default();
-    if !cell_index::CellIndex::new(&plan).sums_of_series().is_empty() {
-        outcome = suppress::tables(&plan, &mut tables, &counts, entropy)?;
+    let mut outcome = suppression::suppress::Outcome::default();
+    if !structure::cell_index::CellIndex::new(&plan).sums_of_series().is_empty() {
+        outcome = suppression::suppress::tables(&plan, &mut tables, &counts, entropy)?;
     }
-    figures::add(&plan, &mut tables, &mut [])?;
+    consistency::figures::add(&plan, &mut tables, &mut [])?;
     let (others, quality) = (Vec::new(), plan.families.iter().map(|_| None).collect());
     Ok(Released {
         plan,
@@ -211,7 +187,7 @@ fn drawn(
     entropy: &mut dyn Entropy,
 ) -> Result<Released> {
     let counters = sealed.into_counters();
-    let quality = quality::figures(&plan, &counters.quality, entropy)?;
+    let quality = draws::quality::figures(&plan, &counters.quality, entropy)?;
     let limits = quality.iter().map(|it| Some(it.as_ref()?.bounding.as_ref()?.limit));
     let plan = plan.clipped_at(&limits.collect::<Vec<_>>());
     let counts = bounded(&plan, counters.tables);
@@ -220,7 +196,7 @@ fn drawn(
     for (((family, marginal), mechanism), counts) in marginals.zip(&counts) {
         let (table, opened) = match &plan.extends {
             Some(earlier) => published(mechanism, earlier, &marginal.name),
-            None if copies::is_repeated(&plan, family, marginal) => {
+            None if consistency::copies::is_repeated(&plan, family, marginal) => {
                 (Table::drawn(mechanism, Vec::new()), Gates::new())
             }
             // Millions of pairs have nobody; their noise would be discarded, and no partner sees how long a product takes.
@@ -234,21 +210,22 @@ fn drawn(
         tables.push(table);
         gates.push(if marginal.has_amounts() { opened } else { Gates::new() });
     }
-    let mut outcome = suppress::Outcome::default();
+    let mut outcome = suppression::suppress::Outcome::default();
     if plan.extends.is_none() {
-        if suppress::relies_on_noise(&plan) {
-            sums::measure_noise(&plan, &mut tables, &gates, &counts, entropy)?;
+        if suppression::suppress::relies_on_noise(&plan) {
+            draws::sums::measure_noise(&plan, &mut tables, &gates, &counts, entropy)?;
         }
-        outcome = suppress::tables(&plan, &mut tables, &counts, entropy)?;
-        rescale::draw(&plan, &mut tables, &counts, &quality, entropy)?;
-        rescale::remainders(&plan, &tables, &mut outcome.others, &quality);
-        figures::add(&plan, &mut tables, &mut outcome.others)?;
+        outcome = suppression::suppress::tables(&plan, &mut tables, &counts, entropy)?;
+        draws::rescale::draw(&plan, &mut tables, &counts, &quality, entropy)?;
+        draws::rescale::remainders(&plan, &tables, &mut outcome.others, &quality);
+        consistency::figures::add(&plan, &mut tables, &mut outcome.others)?;
     }
-    sums::draw(&plan, &mut tables, &gates, &counts, entropy)?;
-    quantiles::draw(&plan, &mut tables, &gates, &counts, entropy)?;
-    copies::add(&plan, &mut tables);
-    mirrored::add(&plan, &mut tables);
-    let draws = plan.tops_up.as_ref().zip(tables.first_mut()).map(|it| top_up::add(it.1, it.0));
+    draws::sums::draw(&plan, &mut tables, &gates, &counts, entropy)?;
+    draws::quantiles::draw(&plan, &mut tables, &gates, &counts, entropy)?;
+    consistency::copies::add(&plan, &mut tables);
+    consistency::mirrored::add(&plan, &mut tables);
+    let draws =
+        plan.tops_up.as_ref().zip(tables.first_mut()).map(|it| draws::top_up::add(it.1, it.0));
     Ok(Released {
         plan,
         tables,
@@ -326,7 +303,7 @@ fn draw_some(
 ) -> Result<(Table, Gates)> {
     let mut gates = Gates::new();
     for cell in cells {
-        let count = counts.at(cell_index::narrow(cell));
+        let count = counts.at(structure::cell_index::narrow(cell));
         let opened = mechanism.release(cell, count, entropy).map_err(no_randomness)?;
         gates.extend(opened.map(|opened| (cell, opened)));
     }

@@ -3,5 +3,7 @@
 pub mod assets;
 mod renderer;
 pub mod report;
+#[doc(hidden)]
+pub mod terminal;
 
 pub use renderer::renderer;

@@ -29,9 +29,9 @@ use privacy::{AmountClass, CellLimit, NormClass, Rho};
 use self::census::chance;
 pub use self::figures::{PublicFigures, Sources};
 pub use self::published::{PublishedTable, ReadableRelease};
-use self::sample::float;
 use self::table::{BinsRead, ExpectedTable};
 use error::Result;
+use support::float;
 
 const Z95: f64 = 1.96;
 

@@ -206,7 +206,11 @@ mod tests {
         for product in all() {
             let Product { name, view, .. } = *product;
             let lines = DECLARED.iter().filter(|(declared, _)| *declared == name);
-            assert_eq!(lines.count(), 1, "declare {name} in crates/publication/src/product.rs");
+            assert_eq!(
+                lines.count(),
+                1,
+                "declare {name} in crates/publication/src/language/product.rs"
+            );
             let Properties { people, rows, sums_services, .. } = product.properties();
             assert_eq!(rows == Rows::Visits, view.is_of_web(), "{name}");
             assert_eq!(rows == Rows::Trips, view == View::Trip, "{name}");

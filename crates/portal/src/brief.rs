@@ -7,13 +7,13 @@
 mod annex;
 mod axis;
 mod coming;
+mod context;
 mod document;
 mod panel;
 mod pdf;
 mod pivot;
 mod preset;
 pub mod query;
-mod shelf;
 mod slides;
 pub mod tables;
 mod view;
@@ -29,18 +29,18 @@ use serde_json::{Value, json};
 
 pub use self::axis::{Axis, dates_of, other_period, week_from, whole_weeks};
 pub use self::coming::Coming;
+pub use self::context::{Anchor, PageContext, Subject, origin};
 use self::document::Document;
 pub use self::panel::{Form, Label, Panel, Series, is_end};
 pub use self::pivot::{DRAWN, Pivot};
 pub use self::preset::Preset;
-pub use self::shelf::{Anchor, Shelf, Subject, origin};
 pub use self::tables::Tables;
 pub use self::view::{Entry, Line, View};
 use crate::page::{Answer, CSV, Page, Refusal, attachment};
+use crate::page_request::PageRequest;
 use crate::pages::resale::brand;
 use crate::pages::shown;
 use crate::source;
-use crate::visit::Visit;
 
 /// What a number takes while its page or file is written.
 const CELL_BYTES: usize = 8_000;
@@ -60,13 +60,13 @@ enum Made {
 }
 
 /// Whether a request is for the whole page as a file.
-pub fn wants_document(visit: &Visit) -> bool {
-    ["workbook", "slides", "pdf"].iter().any(|name| !visit.field(name).is_empty())
+pub fn wants_document(page_request: &PageRequest) -> bool {
+    ["workbook", "slides", "pdf"].iter().any(|name| !page_request.field(name).is_empty())
 }
 
 /// Whether a request is for a file that has all numbers, and not only those that fit a page.
-pub fn wants_all_numbers(visit: &Visit) -> bool {
-    ["workbook", "csv"].iter().any(|name| !visit.field(name).is_empty())
+pub fn wants_all_numbers(page_request: &PageRequest) -> bool {
+    ["workbook", "csv"].iter().any(|name| !page_request.field(name).is_empty())
 }
 
 /// The page that `make` describes, or the table of one of its panels.
@@ -74,36 +74,36 @@ pub fn wants_all_numbers(visit: &Visit) -> bool {
 /// # Errors
 /// The refusal of the service; "not found" if `make` gives nothing, or the page has no such panel.
 pub async fn answer(
-    visit: &Arc<Visit>,
-    make: impl FnOnce(&Shelf<'_>) -> Result<Option<Brief>> + Send + 'static,
+    page_request: &Arc<PageRequest>,
+    make: impl FnOnce(&PageContext<'_>) -> Result<Option<Brief>> + Send + 'static,
 ) -> Answer<Response> {
-    let made = source::reading(visit, move |visit, source| {
-        let shelf = Shelf::new(visit, source)?;
-        let Some(brief) = make(&shelf)? else { return Ok(None) };
+    let made = source::reading(page_request, move |page_request, source| {
+        let context = PageContext::new(page_request, source)?;
+        let Some(brief) = make(&context)? else { return Ok(None) };
         let cells: usize = brief.all().map(|panel| panel.rows.len() * panel.series.len()).sum();
-        visit.reserve_for_answer(cells * CELL_BYTES)?;
-        if wants_document(visit) {
-            return brief.document(&shelf).map(Some);
+        page_request.reserve_for_answer(cells * CELL_BYTES)?;
+        if wants_document(page_request) {
+            return brief.document(&context).map(Some);
         }
-        if !visit.field("annex").is_empty() {
-            let mut page = brief.page(&shelf);
-            page.values["annex"] = annex::facts(&shelf, &brief.releases(source))?;
+        if !page_request.field("annex").is_empty() {
+            let mut page = brief.page(&context);
+            page.values["annex"] = annex::facts(&context, &brief.releases(source))?;
             return Ok(Some(Made::Page(Page::new("annex.html", page.values))));
         }
-        if visit.field("csv").is_empty() {
-            let mut page = brief.page(&shelf);
-            page.values["page"]["unprintable"] = json!(brief.unprintable(visit)?);
+        if page_request.field("csv").is_empty() {
+            let mut page = brief.page(&context);
+            page.values["page"]["unprintable"] = json!(brief.unprintable(page_request)?);
             page.values["has_workbook"] = true.into();
             return Ok(Some(Made::Page(page)));
         }
-        let Some(panel) = brief.all().find(|it| it.id == visit.field("csv")) else {
+        let Some(panel) = brief.all().find(|it| it.id == page_request.field("csv")) else {
             return Ok(None);
         };
         let releases = brief.releases(source).into_iter().filter(|_| source.is_recorded);
         for release in
             releases.filter(|release| panel.origins().any(|origin| origin.id == release.id))
         {
-            visit.portal.service.run().download_rows(&source.partner, &release.id)?;
+            page_request.portal.service.run().download_rows(&source.partner, &release.id)?;
         }
         Ok(Some(Made::File { name: panel.file_name(), media_type: CSV, content: panel.csv()? }))
     });
@@ -112,7 +112,7 @@ pub async fn answer(
         Made::File { name, media_type, content } => attachment(
             &name,
             media_type,
-            visit.portal.service.delivered(&visit.reader()?, content)?,
+            page_request.portal.service.delivered(&page_request.reader()?, content)?,
         ),
     })
 }
@@ -139,21 +139,25 @@ impl Brief {
     }
 
     /// The whole page as a workbook, slides or a PDF. The ledger records a download of each of its releases.
-    fn document(&self, shelf: &Shelf<'_>) -> Result<Made> {
-        let (visit, source) = (shelf.visit, shelf.source);
+    fn document(&self, context: &PageContext<'_>) -> Result<Made> {
+        let (page_request, source) = (context.page_request, context.source);
         let (charts, releases) = (self.all().collect::<Vec<_>>(), self.releases(source));
         for release in releases.iter().filter(|_| source.is_recorded) {
-            visit.portal.service.run().download_rows(&source.partner, &release.id)?;
+            page_request.portal.service.run().download_rows(&source.partner, &release.id)?;
         }
-        let mut page = self.page(shelf).values;
-        page["annex"] = annex::facts(shelf, &releases)?;
-        let document = Document::of(visit, &page, &charts)?;
-        let (ending, media_type, content) = if !visit.field("slides").is_empty() {
-            ("pptx", slides::MEDIA_TYPE, slides::write(visit, &document)?)
-        } else if !visit.field("pdf").is_empty() {
-            ("pdf", pdf::MEDIA_TYPE, pdf::write(visit, &document)?)
+        let mut page = self.page(context).values;
+        page["annex"] = annex::facts(context, &releases)?;
+        let document = Document::of(page_request, &page, &charts)?;
+        let (ending, media_type, content) = if !page_request.field("slides").is_empty() {
+            ("pptx", slides::MEDIA_TYPE, slides::write(page_request, &document)?)
+        } else if !page_request.field("pdf").is_empty() {
+            ("pdf", pdf::MEDIA_TYPE, pdf::write(page_request, &document)?)
         } else {
-            ("xlsx", formats::Kind::Xlsx.media_type(), workbook::write(visit, &document, &charts)?)
+            (
+                "xlsx",
+                formats::Kind::Xlsx.media_type(),
+                workbook::write(page_request, &document, &charts)?,
+            )
         };
         let period = self
             .panels
@@ -166,13 +170,13 @@ impl Brief {
     }
 
     /// A name on the page that its PDF could not print.
-    fn unprintable(&self, visit: &Visit) -> Result<Option<String>> {
+    fn unprintable(&self, page_request: &PageRequest) -> Result<Option<String>> {
         let labels = self.all().flat_map(|panel| {
             panel.series.iter().filter_map(|series| series.about.as_ref()).chain(&panel.rows)
         });
         let names =
             labels.flat_map(Label::links).map(|label| label.name.as_ref().unwrap_or(&label.code));
-        let (brand, font) = (brand::of(visit), pdf::Font::new()?);
+        let (brand, font) = (brand::of(page_request), pdf::Font::new()?);
         let mut names = brand.iter().map(|brand| &brand.name).chain(names);
         Ok(names.find(|name| !font.prints(name)).cloned())
     }
@@ -189,8 +193,8 @@ impl Brief {
         by_code.into_values().collect()
     }
 
-    pub fn page(&self, shelf: &Shelf<'_>) -> Page {
-        let (visit, source) = (shelf.visit, shelf.source);
+    pub fn page(&self, context: &PageContext<'_>) -> Page {
+        let (page_request, source) = (context.page_request, context.source);
         let releases = self.releases(source);
         let first = self.all().flat_map(Panel::origins).next();
         let month = first.map(|it| it.month.as_str());
@@ -198,7 +202,7 @@ impl Brief {
         let answered = month.filter(|_| !self.figures.is_empty());
         let notices = source.notices.iter().filter(|it| {
             answered.is_none_or(|own| own <= it.period.as_str())
-                && shelf.month.as_ref().is_none_or(|own| it.period <= *own)
+                && context.month.as_ref().is_none_or(|own| it.period <= *own)
         });
         let used = |product: &str| releases.iter().any(|it| it.product == product);
         let products =
@@ -211,16 +215,16 @@ impl Brief {
         // What the page chose by itself, and its files must be told.
         let implied = self.values["implied"].as_str().unwrap_or_default();
         let page = json!({
-            "month": month, "asked": shelf.month, "months": months.iter().rev().collect::<Vec<_>>(),
+            "month": month, "asked": context.month, "months": months.iter().rev().collect::<Vec<_>>(),
             "whom": first.and_then(|it| it.whom), "notes": self.notes(&releases),
             "sources": sources.collect::<Vec<_>>(), "notices": notices.collect::<Vec<_>>(),
-            "release": releases.first().map(|it| shown::release(visit, &source.partner, it)),
-            "citations": releases.iter().map(|it| workbook::citation(visit, it)).collect::<Vec<_>>(),
-            "coming": releases.first().and_then(|release| Coming::of(shelf, &release.product)), "territories": self.territories(),
+            "release": releases.first().map(|it| shown::release(page_request, &source.partner, it)),
+            "citations": releases.iter().map(|it| workbook::citation(page_request, it)).collect::<Vec<_>>(),
+            "coming": releases.first().and_then(|release| Coming::of(context, &release.product)), "territories": self.territories(),
             "measures": self.all().map(|panel| panel.defined_by).filter(|name| !name.is_empty()).collect::<BTreeSet<_>>(),
             "is_authority": source.partner.authority.is_some(),
-            "shows_releases": visit.login.as_ref().is_some_and(|login| login.user.role != access::Role::Buyer),
-            "csv": format!("{}{}{implied}csv=", visit.address, if visit.address.contains('?') { '&' } else { '?' }),
+            "shows_releases": page_request.login.as_ref().is_some_and(|login| login.user.role != access::Role::Buyer),
+            "csv": format!("{}{}{implied}csv=", page_request.address, if page_request.address.contains('?') { '&' } else { '?' }),
         });
         let (Self { template, figures, panels, .. }, mut values) = (self, self.values.clone());
         (values["page"], values["numbers"], values["panels"]) =

@@ -23,8 +23,8 @@ use vault::Vault;
 use vault::instance::Instance;
 
 use crate::page::{Answer, Page, Refusal};
+use crate::page_request::{PageRequest, RequestExtension};
 use crate::sign_in;
-use crate::visit::{Visit, Visiting};
 
 /// The first SIM of every simulation. It is of the test network 001-01, and so nobody's.
 const FIRST_SIM: &str = "001010000000000";
@@ -94,11 +94,14 @@ impl Simulated {
 /// The routes of a portal with a demo.
 pub fn routes(demo: &Demo, instance: &Instance) -> Router {
     server::Pages::files(("/demo/truth", &demo.page), &instance.releases_dir())
-        .route("/demo", get(|Extension(visit): Visiting| async move { page(&visit) }))
+        .route(
+            "/demo",
+            get(|Extension(page_request): RequestExtension| async move { page(&page_request) }),
+        )
         .route("/demo/enter", post(enter))
         .route_layer(from_fn(
-            |Extension(visit): Visiting, request: Request, next: Next| async move {
-                if is_open(&visit).await {
+            |Extension(page_request): RequestExtension, request: Request, next: Next| async move {
+                if is_open(&page_request).await {
                     next.run(request).await
                 } else {
                     Refusal::not_found().into_response()
@@ -108,12 +111,13 @@ pub fn routes(demo: &Demo, instance: &Instance) -> Router {
 }
 
 /// The demo, if there is one and the visitor is on this machine.
-pub fn near(visit: &Visit) -> Option<&'static Demo> {
+pub fn near(page_request: &PageRequest) -> Option<&'static Demo> {
     let is_forwarded = ["forwarded", "x-forwarded-for", "x-forwarded-host", "x-real-ip", "via"]
         .iter()
-        .any(|it| visit.headers.contains_key(*it));
-    let is_near = is_loopback(visit.from.address(), visit.header("host")) && !is_forwarded;
-    visit.portal.demo.as_ref().filter(|_| is_near)
+        .any(|it| page_request.headers.contains_key(*it));
+    let is_near =
+        is_loopback(page_request.from.address(), page_request.header("host")) && !is_forwarded;
+    page_request.portal.demo.as_ref().filter(|_| is_near)
 }
 
 fn is_loopback(from: IpAddr, host: &str) -> bool {
@@ -124,27 +128,28 @@ fn is_loopback(from: IpAddr, host: &str) -> bool {
     from.is_loopback() && host.parse().is_ok_and(is_own)
 }
 
-/// Whether the door opens for a visit; files may be loaded while the demo is served.
-pub async fn is_open(visit: &Arc<Visit>) -> bool {
-    let Some(demo) = near(visit) else { return false };
-    visit.publicly(|_, run| demo.simulated.check(run.instance)).await.is_ok()
+/// Whether the door opens for a request; files may be loaded while the demo is served.
+pub async fn is_open(page_request: &Arc<PageRequest>) -> bool {
+    let Some(demo) = near(page_request) else { return false };
+    page_request.publicly(|_, run| demo.simulated.check(run.instance)).await.is_ok()
 }
 
 /// The number of a simulated customer, and the code that customer care would give for it; none unless the door opens.
-pub async fn customer(visit: &Arc<Visit>) -> Option<serde_json::Value> {
-    if !is_open(visit).await {
+pub async fn customer(page_request: &Arc<PageRequest>) -> Option<serde_json::Value> {
+    if !is_open(page_request).await {
         return None;
     }
-    let code = visit.portal.service.desk().ok()?.code(FIRST_SIM).ok()?;
+    let code = page_request.portal.service.desk().ok()?.code(FIRST_SIM).ok()?;
     Some(json!({ "number": FIRST_SIM, "code": code }))
 }
 
 /// The first page.
-pub fn page(visit: &Visit) -> Answer {
-    let Demo { psql, stadium, match_day, zone, .. } = near(visit).ok_or_else(Refusal::not_found)?;
+pub fn page(page_request: &PageRequest) -> Answer {
+    let Demo { psql, stadium, match_day, zone, .. } =
+        near(page_request).ok_or_else(Refusal::not_found)?;
     let day = match_day.as_ref().map(|(day, place)| [day.to_string(), place.clone()]);
     // The stadium's masts stand in several districts, so a crowd is counted around its position.
-    let venues = visit.portal.service.run().policy.event_venues();
+    let venues = page_request.portal.service.run().policy.event_venues();
     let venue = venues
         .first()
         .map_or_else(|| stadium.clone(), |it| format!("{},{}", it.latitude, it.longitude));
@@ -155,16 +160,20 @@ pub fn page(visit: &Visit) -> Answer {
 }
 
 /// Signs in as one of the demo's users; a customer has no account, and is signed out.
-async fn enter(Extension(visit): Visiting) -> Answer<Response> {
-    if visit.field("as") == "customer" {
-        visit.portal.sessions.end(&visit.browser);
+async fn enter(Extension(page_request): RequestExtension) -> Answer<Response> {
+    if page_request.field("as") == "customer" {
+        page_request.portal.sessions.end(&page_request.browser);
         return Ok(Redirect::to("/transparency").into_response());
     }
-    let name =
-        Demo::USERS.into_iter().chain(Demo::FURTHER_USERS).find(|it| *it == visit.field("as"));
-    let login =
-        visit.portal.service.by_provider(&visit.from, name.ok_or_else(Refusal::not_found)?)?;
-    sign_in::begin(&visit, login, visit.field("next"))
+    let name = Demo::USERS
+        .into_iter()
+        .chain(Demo::FURTHER_USERS)
+        .find(|it| *it == page_request.field("as"));
+    let login = page_request
+        .portal
+        .service
+        .by_provider(&page_request.from, name.ok_or_else(Refusal::not_found)?)?;
+    sign_in::begin(&page_request, login, page_request.field("next"))
 }
 
 #[cfg(test)]

@@ -6,17 +6,17 @@ use publication::dimension::Dimension;
 use reference::{Level, OwnZone, Site};
 use vault::Vault;
 
-use crate::brief::Shelf;
+use crate::brief::PageContext;
 use crate::gazetteer::{Found, plain, words};
-use crate::visit::Visit;
+use crate::page_request::PageRequest;
 
 /// The own zones that a partner may know of. They are read anew, since officers add them while the server runs.
 ///
 /// # Errors
 /// A fault when the vault cannot be read.
-pub fn zones(visit: &Visit, partner: &Partner) -> Result<Vec<OwnZone>> {
-    let all = Vault::open(visit.portal.service.run().instance)?.own_zones()?;
-    let is_seen = |it: &OwnZone| partner.sees(it, &visit.portal.gazetteer.geography);
+pub fn zones(page_request: &PageRequest, partner: &Partner) -> Result<Vec<OwnZone>> {
+    let all = Vault::open(page_request.portal.service.run().instance)?.own_zones()?;
+    let is_seen = |it: &OwnZone| partner.sees(it, &page_request.portal.gazetteer.geography);
     Ok(all.into_iter().map(|it| it.zone).filter(is_seen).collect())
 }
 
@@ -25,14 +25,18 @@ pub fn is_agreed(partner: &Partner, key: Dimension, code: &str) -> bool {
     !is_fine && partner.places.as_ref().is_none_or(|it| it.hold(key, code))
 }
 
-pub fn districts<'page>(shelf: &Shelf<'page>, text: &str) -> Vec<Found<'page>> {
-    let mut found = shelf.visit.portal.gazetteer.search(text);
-    found.retain(|it| is_agreed(&shelf.source.partner, Dimension::PresentIn, &it.entry.code));
+pub fn districts<'page>(context: &PageContext<'page>, text: &str) -> Vec<Found<'page>> {
+    let mut found = context.page_request.portal.gazetteer.search(text);
+    found.retain(|it| is_agreed(&context.source.partner, Dimension::PresentIn, &it.entry.code));
     found
 }
 
 /// The zones, districts and local authorities that a text names, in this order, each by the key of its people.
-pub fn places(shelf: &Shelf<'_>, zones: &[OwnZone], text: &str) -> Vec<(Dimension, String)> {
+pub fn places(
+    context: &PageContext<'_>,
+    zones: &[OwnZone],
+    text: &str,
+) -> Vec<(Dimension, String)> {
     let wanted = plain(text);
     // `Luton town centre` finds the zone `Luton centre`.
     let typed = words(text);
@@ -44,15 +48,15 @@ pub fn places(shelf: &Shelf<'_>, zones: &[OwnZone], text: &str) -> Vec<(Dimensio
         })
         .collect();
     zones.sort_by_key(|zone| (zone.name != text, words(&zone.name) != typed, zone.name.len()));
-    let districts = districts(shelf, text).into_iter().map(|it| it.entry.code.as_str());
-    let gazetteer = &shelf.visit.portal.gazetteer;
+    let districts = districts(context, text).into_iter().map(|it| it.entry.code.as_str());
+    let gazetteer = &context.page_request.portal.gazetteer;
     let mut lads = gazetteer.authorities(text);
     // An authority sees no district, so a town or a postcode leads to the local authority around it.
-    if lads.is_empty() && shelf.source.partner.authority.is_some() {
+    if lads.is_empty() && context.source.partner.authority.is_some() {
         lads.extend(gazetteer.search(text).first().and_then(|it| it.entry.within(Level::Lad)));
     }
     let lads =
-        lads.into_iter().filter(|it| is_agreed(&shelf.source.partner, Dimension::PresentLad, it));
+        lads.into_iter().filter(|it| is_agreed(&context.source.partner, Dimension::PresentLad, it));
     let all = zones.into_iter().map(|it| (Dimension::Zone, it.name.as_str()));
     let all = all.chain(districts.map(|it| (Dimension::PresentIn, it)));
     all.chain(lads.map(|it| (Dimension::PresentLad, it)))
@@ -61,9 +65,9 @@ pub fn places(shelf: &Shelf<'_>, zones: &[OwnZone], text: &str) -> Vec<(Dimensio
 }
 
 /// The listed sites that a text names: that of an address first, and then the most popular. Never a sensitive one.
-pub fn sites<'page>(shelf: &Shelf<'page>, text: &str) -> Vec<&'page Site> {
-    let list = &shelf.visit.portal.service.run().policy.sites;
-    let (wanted, own) = (plain(text), site_of_address(shelf, text).map(|it| it.domain.as_str()));
+pub fn sites<'page>(context: &PageContext<'page>, text: &str) -> Vec<&'page Site> {
+    let list = &context.page_request.portal.service.run().policy.sites;
+    let (wanted, own) = (plain(text), site_of_address(context, text).map(|it| it.domain.as_str()));
     let rank = |it: &Site| {
         let (domain, label) = (plain(&it.domain), plain(&it.label));
         let matches = [
@@ -81,9 +85,9 @@ pub fn sites<'page>(shelf: &Shelf<'page>, text: &str) -> Vec<&'page Site> {
 }
 
 /// The listed site of a host or an address, even a sensitive one.
-pub fn site_of_address<'page>(shelf: &Shelf<'page>, text: &str) -> Option<&'page Site> {
+pub fn site_of_address<'page>(context: &PageContext<'page>, text: &str) -> Option<&'page Site> {
     let (list, typed) =
-        (&shelf.visit.portal.service.run().policy.sites, text.trim().to_lowercase());
+        (&context.page_request.portal.service.run().policy.sites, text.trim().to_lowercase());
     let host =
         typed.split_once("://").map_or(typed.as_str(), |(_, rest)| rest).split('/').next()?;
     list.site(list.site_of(host)?)

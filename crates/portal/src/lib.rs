@@ -16,6 +16,7 @@ mod gazetteer;
 mod lists;
 mod map;
 mod page;
+mod page_request;
 mod pages;
 mod secret;
 mod sessions;
@@ -26,7 +27,6 @@ mod texts;
 mod time;
 mod twin;
 mod visible;
-mod visit;
 
 use std::path::{Path, PathBuf};
 
@@ -41,7 +41,7 @@ use vault::instance::Instance;
 pub use cells::Precision;
 pub use door::{Demo, Simulated};
 use gazetteer::Gazetteer;
-pub use pages::area::{Drawing, Fitted, Wish, Zoning};
+pub use pages::area::{Drawing, Fitted, ZoneDraft, ZoneDraft as Wish, Zoning};
 use secret::Key;
 use sessions::Sessions;
 use sign_in::Provider;
@@ -65,7 +65,7 @@ struct Portal {
     options: Options,
     /// Present only in the portal of `quorate demo`.
     demo: Option<Demo>,
-    twin: twin::Kept,
+    twin: twin::TwinCache,
     provider: Option<Provider>,
     languages: Languages,
     gazetteer: Gazetteer,
@@ -118,7 +118,7 @@ pub fn routes_with_map(
         provider: options.oidc.as_deref().map(Provider::new).transpose()?,
         options,
         demo,
-        twin: twin::Kept::default(),
+        twin: twin::TwinCache::default(),
         languages: Languages::read(
             service.run().policy.geography.levels(),
             &crate::pages::templates().copied().collect::<Vec<_>>(),

@@ -7,10 +7,10 @@ use std::{fs, io};
 
 use error::{Code, Error, Result, io_error};
 use serde::{Deserialize, Serialize};
-use vault::instance::write_new;
+use support::replace_file;
 
+use crate::page_request::PageRequest;
 use crate::visible::visible;
-use crate::visit::Visit;
 
 const FOLDER: &str = "saved-lists";
 
@@ -24,19 +24,19 @@ pub struct SavedList {
 }
 
 /// The operator's staff have no partner, and share one file.
-fn file_of(visit: &Visit) -> PathBuf {
-    let partner = visit.login.as_ref().and_then(|login| login.user.partner.as_ref());
+fn file_of(page_request: &PageRequest) -> PathBuf {
+    let partner = page_request.login.as_ref().and_then(|login| login.user.partner.as_ref());
     let name = blake3::hash(partner.map_or("", access::Name::as_str).as_bytes());
-    folder_of(visit).join(format!("{name}.json"))
+    folder_of(page_request).join(format!("{name}.json"))
 }
 
-fn folder_of(visit: &Visit) -> PathBuf {
-    visit.portal.service.run().instance.root.join(FOLDER)
+fn folder_of(page_request: &PageRequest) -> PathBuf {
+    page_request.portal.service.run().instance.root.join(FOLDER)
 }
 
 impl SavedList {
-    pub fn all(visit: &Visit) -> Result<Vec<Self>> {
-        let path = file_of(visit);
+    pub fn all(page_request: &PageRequest) -> Result<Vec<Self>> {
+        let path = file_of(page_request);
         let mut lists: Vec<Self> =
             match fs::read(&path).and_then(|bytes| Ok(serde_json::from_slice(&bytes)?)) {
                 Err(cause) if cause.kind() == io::ErrorKind::NotFound => Vec::new(),
@@ -49,15 +49,12 @@ impl SavedList {
     }
 
     /// Replaces all lists of a partner, whole or not at all.
-    pub fn store(visit: &Visit, lists: &[Self]) -> Result<()> {
-        let (folder, path) = (folder_of(visit), file_of(visit));
+    pub fn store(page_request: &PageRequest, lists: &[Self]) -> Result<()> {
+        let (folder, path) = (folder_of(page_request), file_of(page_request));
         fs::create_dir_all(&folder).map_err(|cause| io_error("create", &folder, &cause))?;
-        let draft = folder.join(format!("{}.new", vault::keys::random_name()?));
-        write_new(
-            &draft,
-            &serde_json::to_string(lists).map_err(|cause| Error::fault_from(Code::F20, cause))?,
-        )?;
-        fs::rename(&draft, &path).map_err(|cause| io_error("write", &path, &cause))
+        let text =
+            serde_json::to_string(lists).map_err(|cause| Error::fault_from(Code::F20, cause))?;
+        replace_file(&path, text).map_err(|cause| io_error("write", &path, &cause))
     }
 
     pub fn is_called(&self, name: &str) -> bool {

@@ -18,7 +18,7 @@ use serde_json::{Value, json};
 use crate::cells::{Cell, PoolMembers};
 use crate::gazetteer::{Entry, Gazetteer, Point, Town};
 use crate::page::{Answer, compressed};
-use crate::visit::Visiting;
+use crate::page_request::RequestExtension;
 
 /// The districts of a map around one place.
 const NEAREST: usize = 300;
@@ -144,10 +144,10 @@ pub fn nearest(gazetteer: &Gazetteer, centre: Point) -> Vec<(&District, &Entry)>
 }
 
 /// The outlines and towns of all districts, or of those around `lon` and `lat`.
-pub async fn outlines(Extension(visit): Visiting) -> Answer<Response> {
-    let made = visit.publicly(|visit, _| {
-        let gazetteer = &visit.portal.gazetteer;
-        let centre = visit.field("lon").parse().ok().zip(visit.field("lat").parse().ok());
+pub async fn outlines(Extension(page_request): RequestExtension) -> Answer<Response> {
+    let made = page_request.publicly(|page_request, _| {
+        let gazetteer = &page_request.portal.gazetteer;
+        let centre = page_request.field("lon").parse().ok().zip(page_request.field("lat").parse().ok());
         let districts = centre.map_or_else(|| gazetteer.districts().collect(), |it| nearest(gazetteer, it));
         let shown: BTreeSet<&str> = districts.iter().map(|it| it.1.code.as_str()).collect();
         let geography = &gazetteer.geography;
@@ -173,16 +173,16 @@ pub async fn outlines(Extension(visit): Visiting) -> Answer<Response> {
             "towns": gazetteer.towns.iter().filter_map(town).collect::<Vec<_>>(),
         });
         let headers = [(header::CONTENT_TYPE, "application/json"), (header::CACHE_CONTROL, "public, max-age=86400")];
-        let accepted = visit.header(header::ACCEPT_ENCODING.as_str());
+        let accepted = page_request.header(header::ACCEPT_ENCODING.as_str());
         Ok(compressed(accepted, headers.into_response(), all.to_string().into_bytes()))
     });
     made.await
 }
 
 /// The longitude and latitude of what `q` names, or null: the map of a drawn area moves there.
-pub async fn locate(Extension(visit): Visiting) -> Answer<Response> {
-    let point = visit.acting(access::Act::Released, |visit, _| {
-        Ok(visit.portal.gazetteer.locate(visit.field("q")))
+pub async fn locate(Extension(page_request): RequestExtension) -> Answer<Response> {
+    let point = page_request.acting(access::Act::Released, |page_request, _| {
+        Ok(page_request.portal.gazetteer.locate(page_request.field("q")))
     });
     Ok(axum::Json(point.await?).into_response())
 }

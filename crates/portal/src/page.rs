@@ -48,7 +48,7 @@ impl Page {
     /// # Errors
     /// The refusal itself, if it leads to the sign-in page.
     pub fn refusing(mut self, refusal: Refusal) -> Answer {
-        let Refusal::Told(status, told) = refusal else { return Err(refusal) };
+        let Refusal::Page(status, told) = refusal else { return Err(refusal) };
         self.values["refusal"] = told;
         Ok(Self { status, ..self })
     }
@@ -66,13 +66,13 @@ pub enum Refusal {
     /// Nobody is signed in.
     SignIn,
     /// The parts of an error of the service, or the key of a text as `text`.
-    Told(StatusCode, Value),
+    Page(StatusCode, Value),
 }
 
 impl Refusal {
     /// A refusal in the portal's own words.
     pub fn of(status: StatusCode, text: &str) -> Self {
-        Self::Told(status, json!({ "text": text }))
+        Self::Page(status, json!({ "text": text }))
     }
 
     pub fn not_found() -> Self {
@@ -82,7 +82,7 @@ impl Refusal {
     /// An error for the operator's staff, who are also told what is wrong with their input or their files.
     pub fn for_staff(cause: Error) -> Self {
         match cause.kind() {
-            Kind::Input => Self::Told(StatusCode::BAD_REQUEST, cause.to_json()["error"].take()),
+            Kind::Input => Self::Page(StatusCode::BAD_REQUEST, cause.to_json()["error"].take()),
             _ => cause.into(),
         }
     }
@@ -90,7 +90,7 @@ impl Refusal {
 
 impl From<Problem> for Refusal {
     fn from(cause: Problem) -> Self {
-        Self::Told(cause.status(), cause.into_told())
+        Self::Page(cause.status(), cause.into_told())
     }
 }
 

@@ -43,7 +43,7 @@ use axum::{Extension, Router};
 use serde_json::json;
 
 use crate::page::{Page, Refusal};
-use crate::visit::Visiting;
+use crate::page_request::RequestExtension;
 
 /// The name and the source of every template.
 pub fn templates() -> impl Iterator<Item = &'static (&'static str, &'static str)> {
@@ -62,15 +62,16 @@ pub fn routes() -> Router {
 }
 
 /// The public's start page; a user goes on to the page of the role.
-async fn door(Extension(visit): Visiting) -> Response {
-    let Some(role) = visit.login.as_ref().map(|it| it.user.role) else {
-        if crate::door::is_open(&visit).await {
-            return crate::door::page(&visit).into_response();
+async fn door(Extension(page_request): RequestExtension) -> Response {
+    let Some(role) = page_request.login.as_ref().map(|it| it.user.role) else {
+        if crate::door::is_open(&page_request).await {
+            return crate::door::page(&page_request).into_response();
         }
         return Page::new("door.html", json!({})).into_response();
     };
-    let waits = visit.acting(Act::Released, |visit, run| {
-        Ok(crate::twin::is_waiting(visit, run).then(|| crate::twin::is_offered(visit, run)))
+    let waits = page_request.acting(Act::Released, |page_request, run| {
+        Ok(crate::twin::is_waiting(page_request, run)
+            .then(|| crate::twin::is_offered(page_request, run)))
     });
     if let Ok(Some(has_twin)) = waits.await {
         return Redirect::to(if has_twin { "/places" } else { "/twin" }).into_response();

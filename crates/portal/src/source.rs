@@ -8,8 +8,8 @@ use error::Result;
 use query::Readable;
 
 use crate::page::Answer;
+use crate::page_request::PageRequest;
 use crate::twin;
-use crate::visit::Visit;
 
 /// What a reader may see.
 pub struct Source {
@@ -27,26 +27,33 @@ pub struct Source {
 /// # Errors
 /// The refusal of the service, or any error of `work`.
 pub async fn reading<T: Send + 'static>(
-    visit: &Arc<Visit>,
-    work: impl FnOnce(&Visit, &Source) -> Result<T> + Send + 'static,
+    page_request: &Arc<PageRequest>,
+    work: impl FnOnce(&PageRequest, &Source) -> Result<T> + Send + 'static,
 ) -> Answer<T> {
-    let (reader, service, own) = (visit.reader()?, visit.portal.service, Arc::clone(visit));
-    let reads = (visit.login()?, Act::Released);
-    if visit.portal.options.twin.is_some()
+    let (reader, service, own) =
+        (page_request.reader()?, page_request.portal.service, Arc::clone(page_request));
+    let reads = (page_request.login()?, Act::Released);
+    if page_request.portal.options.twin.is_some()
         && let Some((products, partner)) =
             service.acting(reads, move |run| twin::on_trial(&own, run)).await?
     {
-        let visit = Arc::clone(visit);
+        let page_request = Arc::clone(page_request);
         let done = service.acting(reads, move |run| {
             let readable = Readable::new(products, run, &partner)?;
-            work(&visit, &Source { readable, partner, notices: Vec::new(), is_recorded: false })
+            work(
+                &page_request,
+                &Source { readable, partner, notices: Vec::new(), is_recorded: false },
+            )
         });
         return Ok(done.await?);
     }
-    let visit = Arc::clone(visit);
+    let page_request = Arc::clone(page_request);
     let done = service.reading(&reader, move |session, partner| {
         let (readable, notices) = (session.published()?, service.run().notices(partner)?);
-        work(&visit, &Source { readable, partner: partner.clone(), notices, is_recorded: true })
+        work(
+            &page_request,
+            &Source { readable, partner: partner.clone(), notices, is_recorded: true },
+        )
     });
     Ok(done.await?)
 }

@@ -11,7 +11,7 @@ use error::Result;
 use publication::dimension::Dimension;
 
 pub use self::reference::Kind;
-use crate::brief::{Anchor, Label, Shelf, Subject};
+use crate::brief::{Anchor, Label, PageContext, Subject};
 use crate::find::{self, is_agreed};
 use crate::gazetteer::{plain, words};
 use crate::lists::SavedList;
@@ -20,8 +20,8 @@ use crate::lists::SavedList;
 pub const SUBJECTS_MAX: usize = 200;
 
 /// The names that one reader can use.
-pub struct Names<'shelf, 'page> {
-    shelf: &'shelf Shelf<'page>,
+pub struct Names<'context, 'page> {
+    context: &'context PageContext<'page>,
     pub zones: Vec<OwnZone>,
     pub lists: Vec<SavedList>,
 }
@@ -38,11 +38,11 @@ pub struct Named {
     pub is_too_long: bool,
 }
 
-impl<'shelf, 'page> Names<'shelf, 'page> {
-    pub fn new(shelf: &'shelf Shelf<'page>) -> Result<Self> {
-        let (visit, partner) = (shelf.visit, &shelf.source.partner);
-        let lists = SavedList::all(visit)?;
-        Ok(Self { shelf, zones: find::zones(visit, partner)?, lists })
+impl<'context, 'page> Names<'context, 'page> {
+    pub fn new(context: &'context PageContext<'page>) -> Result<Self> {
+        let (page_request, partner) = (context.page_request, &context.source.partner);
+        let lists = SavedList::all(page_request)?;
+        Ok(Self { context, zones: find::zones(page_request, partner)?, lists })
     }
 
     pub fn read(&self, text: &str) -> Named {
@@ -100,7 +100,8 @@ impl<'shelf, 'page> Names<'shelf, 'page> {
     /// What a reference names, if the reader may see it.
     pub fn referenced(&self, text: &str) -> Option<Subject> {
         let (kind, code) = reference::parse(text)?;
-        let (gazetteer, partner) = (&self.shelf.visit.portal.gazetteer, &self.shelf.source.partner);
+        let (gazetteer, partner) =
+            (&self.context.page_request.portal.gazetteer, &self.context.source.partner);
         let agreed = |key| is_agreed(partner, key, &code).then(|| self.place(key, &code));
         match kind {
             Kind::District => gazetteer
@@ -137,17 +138,17 @@ impl<'shelf, 'page> Names<'shelf, 'page> {
             );
         }
         // A place that the reader may not see is no search for another one near it, or with a like name.
-        let gazetteer = &self.shelf.visit.portal.gazetteer;
+        let gazetteer = &self.context.page_request.portal.gazetteer;
         if gazetteer.district(&text.to_uppercase()).is_some()
             || gazetteer.town(text).is_some()
             || self.authority_called(text).is_some()
         {
             return None;
         }
-        let place = find::places(self.shelf, &self.zones, text).into_iter().next();
+        let place = find::places(self.context, &self.zones, text).into_iter().next();
         place
             .map(|(key, code)| self.place(key, &code))
-            .or_else(|| self.site(find::sites(self.shelf, text).first()?))
+            .or_else(|| self.site(find::sites(self.context, text).first()?))
     }
 
     /// What a typed place or website stands for among the labels of a key.
@@ -163,7 +164,8 @@ impl<'shelf, 'page> Names<'shelf, 'page> {
 
     /// What has this code or this whole name.
     pub fn exactly(&self, text: &str) -> Option<Subject> {
-        let (gazetteer, partner) = (&self.shelf.visit.portal.gazetteer, &self.shelf.source.partner);
+        let (gazetteer, partner) =
+            (&self.context.page_request.portal.gazetteer, &self.context.source.partner);
         let wanted = Some(plain(text)).filter(|wanted| !wanted.is_empty())?;
         let seen = |key, code: &str| is_agreed(partner, key, code).then(|| self.place(key, code));
         let district = || {
@@ -182,7 +184,9 @@ impl<'shelf, 'page> Names<'shelf, 'page> {
         let site = || {
             let by_domain = self.sites().find(|site| site.domain.eq_ignore_ascii_case(text));
             self.site(by_domain.or_else(|| {
-                find::sites(self.shelf, text).into_iter().find(|site| plain(&site.label) == wanted)
+                find::sites(self.context, text)
+                    .into_iter()
+                    .find(|site| plain(&site.label) == wanted)
             })?)
         };
         let category =
@@ -193,7 +197,7 @@ impl<'shelf, 'page> Names<'shelf, 'page> {
 
     /// The code of the local authority with this code or whole name.
     fn authority_called(&self, text: &str) -> Option<&'page str> {
-        let gazetteer = &self.shelf.visit.portal.gazetteer;
+        let gazetteer = &self.context.page_request.portal.gazetteer;
         let is_meant = |code: &&str| {
             *code == text
                 || gazetteer
@@ -204,22 +208,23 @@ impl<'shelf, 'page> Names<'shelf, 'page> {
     }
 
     fn town(&self, text: &str) -> Option<Subject> {
-        let (name, mut districts) = self.shelf.visit.portal.gazetteer.town(text)?;
-        districts.retain(|code| is_agreed(&self.shelf.source.partner, Dimension::PresentIn, code));
+        let (name, mut districts) = self.context.page_request.portal.gazetteer.town(text)?;
+        districts
+            .retain(|code| is_agreed(&self.context.source.partner, Dimension::PresentIn, code));
         let members: Vec<String> =
             districts.iter().map(|code| Kind::District.reference(code)).collect();
         self.territory(Some((Kind::Town, name)), &members)
     }
 
     fn sites(&self) -> impl Iterator<Item = &'page Site> + use<'page> {
-        let listed = &self.shelf.visit.portal.service.run().policy.sites.sites;
+        let listed = &self.context.page_request.portal.service.run().policy.sites.sites;
         listed.iter().filter(|site| !site.sensitive)
     }
 
     fn category(&self, category: &str) -> Option<Subject> {
         let members = self.sites().filter(|site| site.category == category);
         let codes: Vec<String> = members.map(|site| site.domain.clone()).collect();
-        let whole = Anchor::new(self.shelf, Dimension::Category, category);
+        let whole = Anchor::new(self.context, Dimension::Category, category);
         (!codes.is_empty()).then(|| Subject {
             label: whole.label.clone(),
             anchors: vec![whole.clone(), Anchor { key: Dimension::Site, codes, ..whole }],
@@ -235,15 +240,15 @@ impl<'shelf, 'page> Names<'shelf, 'page> {
 
     /// A district, a local authority or an own zone, by the key of its people.
     pub fn place(&self, key: Dimension, code: &str) -> Subject {
-        let (shelf, gazetteer) = (self.shelf, &self.shelf.visit.portal.gazetteer);
-        let mut anchors = vec![Anchor::new(shelf, key, code)];
+        let (context, gazetteer) = (self.context, &self.context.page_request.portal.gazetteer);
+        let mut anchors = vec![Anchor::new(context, key, code)];
         let label = anchors[0].label.clone();
         if key == Dimension::PresentIn {
             let authority = gazetteer.district(code).and_then(|entry| entry.within(Level::Lad));
-            anchors.push(Anchor::new(shelf, Dimension::District, code));
+            anchors.push(Anchor::new(context, Dimension::District, code));
             anchors.extend(authority.map(|code| Anchor {
                 is_wider: true,
-                ..Anchor::new(shelf, Dimension::PresentLad, code)
+                ..Anchor::new(context, Dimension::PresentLad, code)
             }));
         } else if key == Dimension::Zone {
             let sectors =
@@ -257,15 +262,15 @@ impl<'shelf, 'page> Names<'shelf, 'page> {
                 .and_then(|district| gazetteer.geography.code(Level::District, (*district).into()));
             anchors.extend(around.map(|code| Anchor {
                 is_wider: true,
-                ..Anchor::new(shelf, Dimension::PresentIn, code)
+                ..Anchor::new(context, Dimension::PresentIn, code)
             }));
         } else if key == Dimension::PresentLad {
-            anchors.push(Anchor::new(shelf, Dimension::Lad, code));
+            anchors.push(Anchor::new(context, Dimension::Lad, code));
             // Without a table of its own, it is the territory of the districts that lie mostly in it.
             let inside = gazetteer.districts().map(|(_, entry)| entry).filter(|entry| {
                 entry.is_covered
                     && entry.within(Level::Lad) == Some(code)
-                    && is_agreed(&shelf.source.partner, Dimension::PresentIn, &entry.code)
+                    && is_agreed(&context.source.partner, Dimension::PresentIn, &entry.code)
             });
             let codes: Vec<String> = inside.map(|entry| entry.code.clone()).collect();
             let label = Label { key: Label::TERRITORY, code: codes.join("+"), ..label.clone() };
@@ -281,13 +286,13 @@ impl<'shelf, 'page> Names<'shelf, 'page> {
 
     /// None for a public authority, which sees no single site.
     pub fn site(&self, site: &Site) -> Option<Subject> {
-        let anchor = Anchor::new(self.shelf, Dimension::Site, &site.domain);
+        let anchor = Anchor::new(self.context, Dimension::Site, &site.domain);
         let category = Anchor {
             is_wider: true,
-            ..Anchor::new(self.shelf, Dimension::Category, &site.category)
+            ..Anchor::new(self.context, Dimension::Category, &site.category)
         };
         let subject = Subject { label: anchor.label.clone(), anchors: vec![anchor, category] };
-        self.shelf.source.partner.authority.is_none().then_some(subject)
+        self.context.source.partner.authority.is_none().then_some(subject)
     }
 
     /// Several subjects as one, by each key that names them all. None if one is unknown, since the sum would lack it.
@@ -318,7 +323,7 @@ impl<'shelf, 'page> Names<'shelf, 'page> {
                 ..Label::plain(Label::TERRITORY, &codes.join("+"))
             };
             label.link =
-                first.key.level().map(|_| self.shelf.link("/place", ("of", label.token())));
+                first.key.level().map(|_| self.context.link("/place", ("of", label.token())));
             Some(Anchor { key: first.key, codes, label, is_wider: false })
         };
         let mut anchors: Vec<Anchor> = members.first()?.anchors.iter().filter_map(joined).collect();

@@ -5,7 +5,7 @@ use publication::dimension::dayparts::holds;
 use publication::dimension::{DAY_TYPES, Dimension};
 use query::Current;
 
-use crate::visit::Visit;
+use crate::page_request::PageRequest;
 
 /// The hour that a page shows first.
 const EVENING: u8 = 18;
@@ -17,9 +17,13 @@ pub struct Time {
 }
 
 impl Time {
-    pub fn of(visit: &Visit) -> Self {
-        let hour = visit.field("hour").parse().ok().filter(|it: &u8| *it < 24).unwrap_or(EVENING);
-        Self { hour, day_type: DAY_TYPES[usize::from(visit.field("day_type") == DAY_TYPES[1])] }
+    pub fn of(page_request: &PageRequest) -> Self {
+        let hour =
+            page_request.field("hour").parse().ok().filter(|it: &u8| *it < 24).unwrap_or(EVENING);
+        Self {
+            hour,
+            day_type: DAY_TYPES[usize::from(page_request.field("day_type") == DAY_TYPES[1])],
+        }
     }
 
     /// Its value of a key of time that is finer than the date; `dayparts` are those of the table.
@@ -35,9 +39,9 @@ impl Time {
 
 /// The release of the month that a request names, or the newest if it names none.
 pub fn release_of<'product>(
-    visit: &Visit,
+    page_request: &PageRequest,
     product: &'product Current,
 ) -> Option<&'product Manifest> {
-    let month = visit.field("month");
+    let month = page_request.field("month");
     product.manifests.iter().rfind(|it| month.is_empty() || it.period == month)
 }

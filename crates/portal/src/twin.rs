@@ -17,7 +17,7 @@ use query::{Current, TwinTable};
 use serde::Deserialize;
 
 use crate::page::Answer;
-use crate::visit::Visit;
+use crate::page_request::PageRequest;
 
 /// A twin's folder, and what the portal needs of its `manifest.json`.
 #[derive(Deserialize)]
@@ -39,7 +39,7 @@ struct Source {
 
 /// What was made of a twin's files, by their digests: each is read once.
 #[derive(Default)]
-pub struct Kept {
+pub struct TwinCache {
     tables: Mutex<BTreeMap<String, Option<Current>>>,
     samples: Mutex<BTreeMap<String, Arc<str>>>,
 }
@@ -82,7 +82,7 @@ impl Twin {
     ///
     /// # Errors
     /// A fault when the file cannot be read.
-    pub fn sample(&self, kept: &Kept, name: &str) -> Result<Arc<str>> {
+    pub fn sample(&self, kept: &TwinCache, name: &str) -> Result<Arc<str>> {
         self.once(&kept.samples, name, |path| {
             let read = std::fs::File::open(path).and_then(|it| sample::of(it, self.people));
             read.map(Arc::from).map_err(|cause| io_error("read", path, &cause))
@@ -95,7 +95,7 @@ impl Twin {
     }
 
     /// Its coarse tables, as products.
-    fn products(&self, kept: &Kept, run: &Run<'_>) -> Result<Vec<Current>> {
+    fn products(&self, kept: &TwinCache, run: &Run<'_>) -> Result<Vec<Current>> {
         let product = |Source { id, product }: &Source| {
             self.once(&kept.tables, &format!("tables/synthetic-{id}.csv"), |path| {
                 let csv = std::fs::read(path).map_err(|cause| io_error("read", path, &cause))?;
@@ -130,10 +130,10 @@ impl Twin {
 /// # Errors
 /// The refusal of the service, or any error of `work`.
 pub async fn with<T: Send + 'static>(
-    visit: &Visit,
-    work: impl FnOnce(&Twin, &Kept) -> Result<Option<T>> + Send + 'static,
+    page_request: &PageRequest,
+    work: impl FnOnce(&Twin, &TwinCache) -> Result<Option<T>> + Send + 'static,
 ) -> Answer<Option<T>> {
-    let (login, portal) = (visit.login()?, visit.portal);
+    let (login, portal) = (page_request.login()?, page_request.portal);
     let partner = login.user.partner.as_ref().map(ToString::to_string).unwrap_or_default();
     let done = portal.service.acting((login, Act::Released), move |run| {
         run.check_open(&partner)?;
@@ -144,14 +144,14 @@ pub async fn with<T: Send + 'static>(
 }
 
 /// Whether the visitor's partner waits for its first agreement.
-pub fn is_waiting(visit: &Visit, run: &Run<'_>) -> bool {
-    let partner = visit.login.as_ref().and_then(|it| it.user.partner.as_ref());
+pub fn is_waiting(page_request: &PageRequest, run: &Run<'_>) -> bool {
+    let partner = page_request.login.as_ref().and_then(|it| it.user.partner.as_ref());
     partner.is_some_and(|it| run.awaits_agreement(it.as_str()).unwrap_or_default())
 }
 
 /// Whether there is a twin to try.
-pub fn is_offered(visit: &Visit, run: &Run<'_>) -> bool {
-    Twin::offered(visit.portal.options.twin.as_deref(), run).is_ok_and(|it| it.is_some())
+pub fn is_offered(page_request: &PageRequest, run: &Run<'_>) -> bool {
+    Twin::offered(page_request.portal.options.twin.as_deref(), run).is_ok_and(|it| it.is_some())
 }
 
 /// The twin's products for a user who waits for a first agreement, within what its draft names; `None` for others, and
@@ -159,10 +159,13 @@ pub fn is_offered(visit: &Visit, run: &Run<'_>) -> bool {
 ///
 /// # Errors
 /// `P14` during a freeze; `A06` for an invalid draft; a fault when the twin cannot be read.
-pub fn on_trial(visit: &Visit, run: &Run<'_>) -> Result<Option<(Vec<Current>, Partner)>> {
-    let (portal, folder) = (visit.portal, visit.portal.options.twin.as_deref());
-    let user = visit.login.as_ref().map(|it| &it.user);
-    let user = user.filter(|_| folder.is_some() && is_waiting(visit, run));
+pub fn on_trial(
+    page_request: &PageRequest,
+    run: &Run<'_>,
+) -> Result<Option<(Vec<Current>, Partner)>> {
+    let (portal, folder) = (page_request.portal, page_request.portal.options.twin.as_deref());
+    let user = page_request.login.as_ref().map(|it| &it.user);
+    let user = user.filter(|_| folder.is_some() && is_waiting(page_request, run));
     let Some(name) = user.and_then(|it| it.partner.as_ref()) else { return Ok(None) };
     run.check_open(name.as_str())?;
     let Some(twin) = Twin::offered(folder, run)? else { return Ok(None) };

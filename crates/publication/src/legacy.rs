@@ -7,7 +7,7 @@ mod method_2;
 mod tests;
 
 use crate::dimension::{Bin, Dimension};
-use crate::manifest::Manifest;
+use crate::records::manifest::Manifest;
 
 /// From this version of the corrections on, an answer records the masts of its zones.
 pub const FIRST_CORRECTIONS_WITH_ZONES: u32 = 2;

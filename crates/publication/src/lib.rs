@@ -4,83 +4,70 @@
 //! ([`Sheet`]), keyed by public code lists ([`dimension`]). The publisher fills these types, and a reader of a release
 //! needs nothing else. This crate never contains people's rows, noise or charges.
 
-mod additions;
-#[doc(hidden)]
-pub mod amounts;
-#[doc(hidden)]
-pub mod baselines;
-#[doc(hidden)]
-pub mod combined;
-#[doc(hidden)]
-pub mod crowd;
-#[doc(hidden)]
-pub mod customers;
-pub mod dimension;
-mod estimate;
-#[doc(hidden)]
-pub mod facts;
-#[doc(hidden)]
-pub mod first_days;
-mod folder;
-#[doc(hidden)]
-pub mod grid;
-mod inference;
+mod language;
+
+mod records;
+
+mod accuracy;
+
+mod files;
+
 #[doc(hidden)]
 pub mod legacy;
-mod manifest;
-mod marker;
-mod method;
-mod metrics;
-mod missing;
-pub mod model;
-mod outages;
-mod period;
-mod places;
-#[doc(hidden)]
-pub mod pools;
-#[doc(hidden)]
-pub mod product;
-mod quality;
-mod range;
-#[doc(hidden)]
-pub mod scan;
-mod selection;
-#[doc(hidden)]
-pub mod share_guard;
-mod shares;
-mod sheet;
-#[doc(hidden)]
-pub mod uncertainty;
-mod view;
-mod web_method;
-mod weighted;
-mod word;
 
-pub use estimate::{Estimate, Ratio};
+#[doc(hidden)]
+pub use accuracy::crowd;
+#[doc(hidden)]
+pub use accuracy::first_days;
+pub use accuracy::range::{Allowance, DAYS_TO_FIND_WORKPLACES, RANGE_ENDS, lower_bound_name};
+#[doc(hidden)]
+pub use accuracy::share_guard;
+pub use accuracy::shares::{COLUMNS as SHARE_COLUMNS, Shares};
+#[doc(hidden)]
+pub use accuracy::uncertainty;
 #[doc(hidden)]
 pub use facts::{clock_note, locale_entries};
-pub use folder::Publication;
 #[doc(hidden)]
-pub use folder::REPORT_SCRIPT;
-pub use inference::{Calibration, Density, Inference};
-pub use manifest::{
+pub use files::combined;
+pub use files::folder::Publication;
+#[doc(hidden)]
+pub use files::folder::REPORT_SCRIPT;
+#[doc(hidden)]
+pub use files::grid;
+pub use files::metrics::{Metric, Metrics};
+#[doc(hidden)]
+pub use files::scan;
+pub use files::sheet::{BIAS, PERCENTS, Row, Sheet};
+pub use files::weighted::{Weighted, WeightedRow};
+#[doc(hidden)]
+pub use language::amounts;
+#[doc(hidden)]
+pub use language::customers;
+pub use language::dimension;
+pub use language::estimate::{Estimate, Ratio};
+pub use language::marker::{ALL, ANY, HIDDEN, OTHER};
+pub use language::model;
+pub use language::period::Period;
+#[doc(hidden)]
+pub use language::pools;
+#[doc(hidden)]
+pub use language::product;
+pub use language::selection::{Cohort, JointFilter, Partition, Selection};
+pub use language::view::{Filter, Measure, View};
+pub use language::word::{Word, Words};
+#[doc(hidden)]
+pub use records::baselines;
+#[doc(hidden)]
+pub use records::facts;
+pub use records::inference::{Calibration, Density, Inference};
+pub use records::manifest::{
     Absent, LeastError, Manifest, MarginalRecord, QuantilesRecord, QuestionRecord, Read,
     SeriesRecord, SumRecord, WeightsRecord,
 };
-pub use marker::{ALL, ANY, HIDDEN, OTHER};
-pub use method::{COMPARABLE, INFERRED, caveat, omissions};
-pub use metrics::{Metric, Metrics};
-pub use missing::{Days, MISSING, Missing, about, measured};
-pub use outages::{OUTAGE, Outages};
-pub use period::Period;
-pub use places::{PLACE_ERROR, PlaceErrors};
-pub use quality::{CellsBin, QualityRecord, RescalingFactor, Share};
-pub use range::{Allowance, DAYS_TO_FIND_WORKPLACES, RANGE_ENDS, lower_bound_name};
-pub use selection::{Cohort, JointFilter, Partition, Selection};
-pub use shares::{COLUMNS as SHARE_COLUMNS, Shares};
-pub use sheet::{BIAS, PERCENTS, Row, Sheet};
-pub use view::{Filter, Measure, View};
+pub use records::method::{COMPARABLE, INFERRED, caveat, omissions};
+pub use records::missing::{Days, MISSING, Missing, about, measured};
+pub use records::outages::{OUTAGE, Outages};
+pub use records::places::{PLACE_ERROR, PlaceErrors};
+pub use records::quality::{CellsBin, QualityRecord, RescalingFactor, Share};
 #[doc(hidden)]
-pub use web_method::{LogLack, VisitRule, WebMethod};
-pub use weighted::{Weighted, WeightedRow};
-pub use word::{Word, Words};
+pub use records::web_method::{LogLack, VisitRule, WebMethod};

@@ -21,6 +21,7 @@ use error::Code;
 use privacy::{Floor, Percent};
 use publication::dimension::Dimension;
 use publication::{ALL, Allowance, Estimate, Measure, Partition, Period, Row, Sheet, View, Word};
+use support::float;
 
 use self::corrections::Corrections;
 use self::month_sums::MonthSums;
@@ -515,9 +516,4 @@ fn middle(edge: i64) -> f64 {
     let edges = view::of(View::Visit).minutes_edges.iter().filter_map(|it| i64::try_from(*it).ok());
     let before = edges.take_while(|it| *it < edge).last().unwrap_or_default();
     f64::midpoint(float(before + 1), float(edge))
-}
-
-#[expect(clippy::as_conversions, clippy::cast_precision_loss, reason = "counts are far below 2^53")]
-pub const fn float(number: i64) -> f64 {
-    number as f64
 }

@@ -53,7 +53,7 @@ use crate::answer::suppression_notices::{Beside, beside};
 use crate::error::{Error, Result};
 use crate::parse::statement::{Parsed, parse};
 use crate::plan::catalog::{Database, Free, FreeCatalog};
-use crate::plan::functions::{self, Told};
+use crate::plan::functions::{self, BudgetFunctions};
 use crate::plan::snapshot_cache::{QueryContext, SnapshotCache};
 use crate::price::explain::{self, Menu};
 use crate::price::priced_question::Planned;
@@ -735,7 +735,7 @@ pub(crate) fn unanswered(charged: Budget) -> Error {
     )
 }
 
-impl Told for QuerySession<'_> {
+impl BudgetFunctions for QuerySession<'_> {
     fn cost(&self, sql: &str) -> Result<String> {
         let decision = self.decide(sql)?;
         let due = Self::cost(self, &decision)?.due;

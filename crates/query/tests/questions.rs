@@ -7,9 +7,9 @@
     reason = "a test may fail and say why"
 )]
 
-#[path = "../../ingest/tests/door/fixture.rs"]
+#[path = "../../ingest/tests/loading/fixture.rs"]
 #[expect(dead_code, reason = "the tests of the door use the rest")]
-mod door;
+mod loading;
 
 mod questions {
     mod accuracy;

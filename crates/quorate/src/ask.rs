@@ -6,8 +6,7 @@ use error::Result;
 use privacy::Budget;
 use query::{Answer, Notices, Paid, QuerySession};
 use serde_json::{Value, json};
-
-use crate::command::thousands;
+use support::thousands;
 
 /// What one statement came to, for people or for machines.
 pub struct Reply {

@@ -24,7 +24,6 @@ pub mod init;
 pub mod keys;
 pub mod lab;
 pub mod ledger;
-pub mod life;
 pub mod loss;
 pub mod man;
 pub mod mapping;
@@ -141,17 +140,4 @@ pub fn current_period(instance: &Instance) -> Period {
 /// Says that another command is waited for.
 pub fn waiting() {
     Output::note("waiting for another command that is writing to the ledger");
-}
-
-/// A count with separators of thousands.
-pub fn thousands(count: impl TryInto<u64>) -> String {
-    let digits = count.try_into().map_or_else(|_| String::new(), |it: u64| it.to_string());
-    let mut text = String::new();
-    for (at, digit) in digits.chars().enumerate() {
-        if at > 0 && (digits.len() - at) % 3 == 0 {
-            text.push(',');
-        }
-        text.push(digit);
-    }
-    text
 }

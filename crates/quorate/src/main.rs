@@ -32,7 +32,7 @@ use allocator as _;
 
 /// Statistics about groups of fifty people or more, and nothing about anyone.
 #[derive(Parser)]
-#[command(name = "quorate", version, max_term_width = 100)]
+#[command(name = "quorate", version = env!("QUORATE_VERSION"), max_term_width = 100)]
 struct Arguments {
     /// Configuration of the data folder to work in.
     #[arg(long, global = true, default_value = "quorate.toml", value_name = "FILE", value_parser = configuration)]
@@ -306,12 +306,12 @@ fn run(command: Command, folder: &Path, output: &Output) -> ExitCode {
         Command::Cluster(cluster) => cluster.run(folder, output),
         Command::Compute => server::worker::run(),
         Command::Keeper { programs, folder, started: true, .. } => {
-            server::keeper::start(&programs, &folder)
+            server::supervisor::start(&programs, &folder)
         }
         Command::Keeper { programs, folder, first: Some(first), .. } => {
-            server::keeper::run(&programs, &folder, &first)
+            server::supervisor::run(&programs, &folder, &first)
         }
-        Command::Keeper { programs, folder, .. } => server::keeper::first(&programs, &folder),
+        Command::Keeper { programs, folder, .. } => server::supervisor::first(&programs, &folder),
         Command::User(user) => user.run(folder, output),
         Command::Officer(officer) => officer.run(folder, output),
         Command::Token(token) => token.run(folder, output),

@@ -4,8 +4,8 @@ use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use indicatif::{HumanDuration, ProgressBar, ProgressDrawTarget, ProgressStyle};
-
-use crate::command::thousands;
+use support::float;
+use support::thousands;
 
 /// The progress of one long step.
 pub struct Bar(ProgressBar, Mutex<Option<Instant>>);
@@ -56,11 +56,6 @@ fn step_text(what: &str, (done, total): (u64, u64), spent: Duration) -> String {
     }
     let left = HumanDuration(spent.mul_f64(float(total - done) / float(done)));
     format!("{what}: {}%, {left} left", 100 * done / total)
-}
-
-#[expect(clippy::cast_precision_loss, clippy::as_conversions, reason = "a rate, not a count")]
-const fn float(count: u64) -> f64 {
-    count as f64
 }
 
 impl Drop for Bar {

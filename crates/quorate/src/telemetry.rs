@@ -21,7 +21,7 @@ use tracing_subscriber::util::SubscriberInitExt;
 use vault::clock::{Clock, SystemClock};
 
 use export::Exporter;
-use otlp::{KeyValue, Span, Status};
+use otlp::{Span, SpanKind};
 
 /// The attributes that leave: each is a word of the program or a month.
 const ATTRIBUTES: [&str; 4] = ["outcome", "code", "product", "period"];
@@ -79,23 +79,24 @@ impl<S: Subscriber + for<'span> LookupSpan<'span>> Layer<S> for Spans {
             parent.extensions().get::<Span>().map(|it| (it.trace_id.clone(), it.span_id.clone()))
         });
         let (trace_id, parent_span_id) = parent.unwrap_or((trace_id, Vec::new()));
+        let kind = if own.name() == "statement" { SpanKind::Server } else { SpanKind::Internal };
         let mut span = Span {
             trace_id,
             span_id,
             parent_span_id,
             name: own.name().to_owned(),
-            kind: if own.name() == "statement" { otlp::SERVER } else { otlp::INTERNAL },
+            kind: kind.into(),
             start_time_unix_nano: now(),
             ..Span::default()
         };
-        attributes.record(&mut span);
+        attributes.record(&mut Recorder(&mut span));
         own.extensions_mut().insert(span);
     }
 
     fn on_record(&self, id: &Id, values: &Record<'_>, context: Context<'_, S>) {
         let Some(own) = context.span(id) else { return };
         if let Some(span) = own.extensions_mut().get_mut::<Span>() {
-            values.record(span);
+            values.record(&mut Recorder(span));
         }
     }
 
@@ -108,15 +109,19 @@ impl<S: Subscriber + for<'span> LookupSpan<'span>> Layer<S> for Spans {
     }
 }
 
-impl Visit for Span {
+/// Copies the fields that may leave the program into a span.
+struct Recorder<'span>(&'span mut Span);
+
+impl Visit for Recorder<'_> {
     fn record_str(&mut self, field: &Field, value: &str) {
+        let Self(span) = self;
         if ATTRIBUTES.contains(&field.name()) {
-            self.attributes.push(KeyValue::text(&format!("quorate.{}", field.name()), value));
+            span.attributes.push(otlp::attribute(&format!("quorate.{}", field.name()), value));
         }
         match (field.name(), value) {
             // `tracing` needs the name of a span at compile time.
-            ("otel.name", name) => name.clone_into(&mut self.name),
-            ("outcome", "failed") => self.status = Some(Status { code: otlp::ERROR }),
+            ("otel.name", name) => name.clone_into(&mut span.name),
+            ("outcome", "failed") => span.status = Some(otlp::failed()),
             _ => {}
         }
     }
@@ -152,7 +157,7 @@ mod tests {
         );
         let [load, run] = [(); 2].map(|()| sent.recv().unwrap().unwrap());
         assert_eq!((&load.trace_id, &load.parent_span_id), (&run.trace_id, &run.span_id));
-        assert_eq!(load.attributes, [KeyValue::text("quorate.outcome", "failed")]);
+        assert_eq!(load.attributes, [otlp::attribute("quorate.outcome", "failed")]);
         assert!(load.status.is_some() && run.status.is_none() && run.attributes.is_empty());
     }
 }

@@ -37,7 +37,7 @@ mod figures;
 mod hidden_cells;
 #[path = "postgresql/limits.rs"]
 mod limits;
-#[path = "../../server/tests/wires/logs.rs"]
+#[path = "../../server/tests/protocols/logs.rs"]
 mod logs;
 #[path = "postgresql/mirror.rs"]
 mod mirror;

@@ -6,6 +6,7 @@ use std::process::Command;
 
 use jiff::Timestamp;
 use jiff::civil::Date;
+use support::replace_file;
 
 use crate::Result;
 
@@ -34,9 +35,7 @@ impl Clock {
         let then = day.at(3, 30, 0, 0).in_tz("UTC")?.timestamp();
         self.offset = format!("{:+}", then.as_second() - Timestamp::now().as_second());
         // The server must never read a file that is half written.
-        let draft = self.file.with_extension("new");
-        fs::write(&draft, &self.offset)?;
-        Ok(fs::rename(draft, &self.file)?)
+        Ok(replace_file(&self.file, &self.offset)?)
     }
 
     /// Gives a command the present offset.

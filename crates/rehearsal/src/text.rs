@@ -214,14 +214,10 @@ fn put_beside(table: &mut Table, earlier: &Table) {
 }
 
 fn aligned(table: &Table) -> String {
-    let mut text = "\n".to_owned();
-    for cells in table {
-        for (column, cell) in cells.iter().enumerate() {
-            let width = table.iter().map(|cells| cells[column].chars().count()).max().unwrap_or(0);
-            text +=
-                &if column == 0 { format!("{cell:<width$}") } else { format!("  {cell:>width$}") };
-        }
-        text.push('\n');
+    let Some((headings, rows)) = table.split_first() else { return "\n".to_owned() };
+    let mut aligned = pages::terminal::Table::new(headings, 1..headings.len());
+    for row in rows {
+        aligned.row(row);
     }
-    text
+    format!("\n{aligned}")
 }

@@ -11,7 +11,6 @@ pub mod flight;
 mod guarded;
 mod headers;
 pub mod http;
-pub mod keeper;
 mod limits;
 mod listen;
 mod literal;
@@ -25,6 +24,7 @@ mod postmasters;
 mod route;
 mod service;
 mod statuses;
+pub mod supervisor;
 mod time_texts;
 mod web;
 pub mod worker;
@@ -40,3 +40,6 @@ pub use postmasters::Programs;
 pub use service::rows::Answer as Answered;
 pub use service::{Asker, Login, Refused, Service, pace};
 pub use workers::Launch;
+
+/// The name under which [`supervisor`] was released.
+pub use supervisor as keeper;

@@ -12,7 +12,7 @@ const WIRES: usize = 3;
 /// 400: open files other than connections, such as accounts, the ledger, workers and what 64 statements read.
 const BESIDE: usize = 400;
 
-/// The connections to one user's PostgreSQL: from its keeper process, and from this process to each of its databases.
+/// The connections to one user's PostgreSQL: from its supervisor process, and from this process to each of its databases.
 const OF_POSTGRESQL: usize = 4;
 
 /// A statement of Flight SQL or HTTP that a PostgreSQL answers: two ends of a stream, and one to the database.

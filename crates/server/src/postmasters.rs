@@ -2,7 +2,7 @@
 //! may read.
 //!
 //! A statement there can affect only its own user. A spare instance waits for the next user; an instance that stays
-//! unused for a while ends. Each has its own supervising process (`keeper.rs`). docs/design/sql.md.
+//! unused for a while ends. Each has its own supervising process (`supervisor.rs`). docs/design/sql.md.
 
 mod access;
 mod database;
@@ -27,8 +27,8 @@ use tokio::sync::{OnceCell, Semaphore, SemaphorePermit};
 
 pub use self::database::{LedgerProgress, Readable, Reading};
 use self::database::{PrivateDatabase, connect, failed};
-use crate::keeper::{READY, Share, children};
 use crate::mirror::quoted;
+use crate::supervisor::{READY, Share, children};
 use crate::workers::Launch;
 
 /// The oldest version that supports all the start-up settings.
@@ -74,7 +74,7 @@ const STARTS: usize = 2;
 
 /// The templates that instances are copied from, by the folder of their programs. They never run, so all servers of a
 /// process share them.
-static TEMPLATES: tokio::sync::Mutex<BTreeMap<PathBuf, (PathBuf, Keeper)>> =
+static TEMPLATES: tokio::sync::Mutex<BTreeMap<PathBuf, (PathBuf, Supervisor)>> =
     tokio::sync::Mutex::const_new(BTreeMap::new());
 
 /// The programs of a PostgreSQL.
@@ -115,7 +115,7 @@ impl Programs {
 }
 
 /// A user's instance, once it has started; holding this value marks it as in use.
-pub type Kept = Arc<OnceCell<Postmaster>>;
+pub type StartedInstance = Arc<OnceCell<Postmaster>>;
 
 /// All instances are in use by others.
 #[derive(Clone, Copy, Debug)]
@@ -126,7 +126,7 @@ pub struct Postmasters {
     launch: Launch,
     /// What they are started with.
     pub programs: Programs,
-    of_users: Mutex<BTreeMap<String, Kept>>,
+    of_users: Mutex<BTreeMap<String, StartedInstance>>,
     /// Spare instances for new users.
     spares: Mutex<Vec<Postmaster>>,
     filling: tokio::sync::Mutex<()>,
@@ -187,7 +187,7 @@ impl Postmasters {
         self.lock().values().filter_map(|it| it.get()?.process()).collect()
     }
 
-    fn lock(&self) -> std::sync::MutexGuard<'_, BTreeMap<String, Kept>> {
+    fn lock(&self) -> std::sync::MutexGuard<'_, BTreeMap<String, StartedInstance>> {
         self.of_users.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
@@ -199,7 +199,7 @@ impl Postmasters {
     }
 
     /// A user's instance; `None` if all are in use by others, or if none starts.
-    pub async fn of(&'static self, user: &str) -> Option<Kept> {
+    pub async fn of(&'static self, user: &str) -> Option<StartedInstance> {
         let kept = {
             let mut all = self.lock();
             // An instance that has ended belongs to nobody.
@@ -284,33 +284,33 @@ impl Postmasters {
     }
 
     /// A process that keeps a folder, and the folder.
-    fn keeper(&self, first: Option<&Path>) -> Result<(PathBuf, Keeper)> {
+    fn supervisor(&self, first: Option<&Path>) -> Result<(PathBuf, Supervisor)> {
         // No other user of the machine can have created a folder of this name, with their own database in it.
         let name =
             format!("{PREFIX}{}-{:016x}", std::process::id(), RandomState::new().hash_one(0_u8));
         let folder = std::env::temp_dir().join(name);
-        let mut keeper = Command::new(&self.launch.program);
-        keeper.arg("keeper").args([&self.programs.folder, &folder]);
+        let mut supervisor = Command::new(&self.launch.program);
+        supervisor.arg("keeper").args([&self.programs.folder, &folder]);
         if let Some(first) = first {
-            keeper.arg("--first").arg(first);
+            supervisor.arg("--first").arg(first);
         }
-        keeper.env_clear().current_dir("/");
-        keeper.stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::piped());
-        Ok((folder, Keeper(Some(keeper.spawn().map_err(|cause| unstarted(&cause))?))))
+        supervisor.env_clear().current_dir("/");
+        supervisor.stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::piped());
+        Ok((folder, Supervisor(Some(supervisor.spawn().map_err(|cause| unstarted(&cause))?))))
     }
 
     /// Waits until a process that keeps a folder has something there.
     async fn until<T, F: Future<Output = Option<T>>>(
         &self,
-        (folder, keeper): (&Path, &mut Keeper),
+        (folder, supervisor): (&Path, &mut Supervisor),
         is_there: fn(PathBuf) -> F,
     ) -> Result<T> {
         let found = tokio::time::timeout(START.max(self.patience()), async {
             loop {
                 match is_there(folder.to_owned()).await {
                     Some(it) => return Ok(it),
-                    None if keeper.lives() => tokio::time::sleep(ASK).await,
-                    None => return Err(unstarted(&keeper.said())),
+                    None if supervisor.lives() => tokio::time::sleep(ASK).await,
+                    None => return Err(unstarted(&supervisor.said())),
                 }
             }
         });
@@ -320,23 +320,23 @@ impl Postmasters {
     /// The folder of the template.
     async fn first(&self) -> Result<PathBuf> {
         let mut all = TEMPLATES.lock().await;
-        if let Some((folder, keeper)) = all.get_mut(&self.programs.folder)
-            && keeper.lives()
+        if let Some((folder, supervisor)) = all.get_mut(&self.programs.folder)
+            && supervisor.lives()
         {
             return Ok(folder.clone());
         }
-        let (folder, mut keeper) = self.keeper(None)?;
+        let (folder, mut supervisor) = self.supervisor(None)?;
         let is_ready = |it: PathBuf| async move { it.join(READY).exists().then_some(()) };
-        self.until((&folder, &mut keeper), is_ready).await?;
-        all.insert(self.programs.folder.clone(), (folder.clone(), keeper));
+        self.until((&folder, &mut supervisor), is_ready).await?;
+        all.insert(self.programs.folder.clone(), (folder.clone(), supervisor));
         Ok(folder)
     }
 
     async fn start(&self) -> Result<Postmaster> {
         let first = self.first().await?;
-        let (folder, mut keeper) = self.keeper(Some(&first))?;
+        let (folder, mut supervisor) = self.supervisor(Some(&first))?;
         let own = |it: PathBuf| async move { connect(&it, Database::Released).await.ok() };
-        let own = match self.until((&folder, &mut keeper), own).await {
+        let own = match self.until((&folder, &mut supervisor), own).await {
             Ok(own) => own,
             Err(cause) => {
                 // The template may be at fault.
@@ -347,7 +347,7 @@ impl Postmasters {
         let own = PrivateDatabase::new(own, &folder, Database::Released).await?;
         Ok(Postmaster {
             folder,
-            keeper: Mutex::new(keeper),
+            supervisor: Mutex::new(supervisor),
             own: Arc::new(tokio::sync::Mutex::new([(Database::Released.name(), own)].into())),
             used: Mutex::new(Instant::now()),
         })
@@ -355,7 +355,7 @@ impl Postmasters {
 }
 
 /// Whether its user is connected, or left a moment ago.
-fn is_taken(own: &Kept) -> bool {
+fn is_taken(own: &StartedInstance) -> bool {
     Arc::strong_count(own) > 1 || own.get().is_some_and(|it| it.idle() < RETURN)
 }
 
@@ -385,9 +385,9 @@ fn unstarted(cause: &dyn std::fmt::Display) -> Error {
 }
 
 /// The process that supervises an instance; both end when this value is dropped.
-struct Keeper(Option<Child>);
+struct Supervisor(Option<Child>);
 
-impl Keeper {
+impl Supervisor {
     fn lives(&mut self) -> bool {
         self.0.as_mut().is_some_and(|it| matches!(it.try_wait(), Ok(None)))
     }
@@ -403,7 +403,7 @@ impl Keeper {
     }
 }
 
-impl Drop for Keeper {
+impl Drop for Supervisor {
     fn drop(&mut self) {
         let Some(mut process) = self.0.take() else { return };
         // This signals it to exit.
@@ -415,7 +415,7 @@ impl Drop for Keeper {
 /// A PostgreSQL that runs.
 pub struct Postmaster {
     folder: PathBuf,
-    keeper: Mutex<Keeper>,
+    supervisor: Mutex<Supervisor>,
     /// By database name; each entry is created on the first read.
     own: Arc<tokio::sync::Mutex<BTreeMap<&'static str, PrivateDatabase>>>,
     used: Mutex<Instant>,
@@ -435,17 +435,18 @@ impl Postmaster {
         self.folder.join(".s.PGSQL.5432")
     }
 
-    /// Whether it is running: its keeper may be busy removing its folder.
+    /// Whether it is running: its supervisor may be busy removing its folder.
     pub fn lives(&self) -> bool {
         let is_closed =
             self.own.try_lock().is_ok_and(|it| it.values().any(|it| it.client.is_closed()));
-        !is_closed && self.keeper.lock().unwrap_or_else(PoisonError::into_inner).lives()
+        !is_closed && self.supervisor.lock().unwrap_or_else(PoisonError::into_inner).lives()
     }
 
     /// Its main process, whose children are its sessions.
     fn process(&self) -> Option<u32> {
-        let keeper = self.keeper.lock().unwrap_or_else(PoisonError::into_inner).0.as_ref()?.id();
-        children(keeper).first().copied()
+        let supervisor =
+            self.supervisor.lock().unwrap_or_else(PoisonError::into_inner).0.as_ref()?.id();
+        children(supervisor).first().copied()
     }
 
     /// Notes that its user is there, or was until now.

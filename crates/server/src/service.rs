@@ -37,7 +37,7 @@ use tokio::sync::Semaphore;
 use tracing::field::Empty;
 use vault::requests::Desk;
 
-pub use self::answer::Told;
+pub use self::answer::StatementResult;
 use self::idle::IdleSessions;
 pub use self::login::{Login, Reader, Refused};
 use self::recent::{Findings, RecentStatements, Shared, shared};
@@ -464,7 +464,7 @@ impl Service {
         asker: &Asker,
         around: &(dyn Surroundings + Sync),
         sql: String,
-    ) -> Result<Told> {
+    ) -> Result<StatementResult> {
         let turn = self.limits.turn(asker.user.name.as_str()).await;
         let asker = self.still(asker)?;
         let text = self.read_text(&asker, sql).await?;
@@ -473,7 +473,7 @@ impl Service {
             let shown = self.shown(asker.database).await?;
             let task = Task::Read(Look::new(sql, asker.database, shown, around));
             let (schema, rows, held) = self.rows(asker.user.name.as_str(), &task).await?;
-            return Ok(Told { schema, rows, notices: Vec::new(), charged: false, held });
+            return Ok(StatementResult { schema, rows, notices: Vec::new(), charged: false, held });
         }
         self.answer(asker, month_of(around)?, text, turn).await
     }

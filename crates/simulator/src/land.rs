@@ -16,6 +16,7 @@ use crate::settings::{Spread, World};
 use antennas::Antennas;
 pub(crate) use antennas::{ANTENNAS, BEAM_WIDTH};
 pub(crate) use spots::{SPOTS, Serving};
+use support::float;
 
 /// The operator's share of residents.
 pub(crate) const MARKET_SHARE: f64 = 0.4;
@@ -186,7 +187,7 @@ impl Land {
 
     pub fn new(world: &World, geography: &Geography) -> Result<Self, SimulateError> {
         let postcodes: u32 = geography.sectors.iter().map(|it| it.postcodes).sum();
-        let total = number(Pyramid::built_in().total());
+        let total = float(Pyramid::built_in().total());
         let per_postcode = MARKET_SHARE * total / f64::from(postcodes);
         let capacity = MARKET_SHARE_MOST * total;
         let wanted = f64::from(world.subscribers);
@@ -463,9 +464,4 @@ pub(crate) fn distance_m(from: (f64, f64), to: (f64, f64)) -> f64 {
 /// About half a kilometre, in degrees of latitude.
 fn jitter(rng: &mut fastrand::Rng) -> f64 {
     (rng.f64() + rng.f64() - 1.0) * 0.006
-}
-
-#[expect(clippy::as_conversions, clippy::cast_precision_loss, reason = "far below 2^53")]
-fn number(count: u64) -> f64 {
-    count as f64
 }

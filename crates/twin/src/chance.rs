@@ -5,8 +5,9 @@
 
 use rand_chacha::ChaCha8Rng;
 use rand_core::{RngCore, SeedableRng};
+use support::float;
 
-use crate::number::{real, whole};
+use crate::number::whole;
 
 /// One stream of chance.
 pub(crate) struct Chance(ChaCha8Rng);
@@ -26,7 +27,7 @@ impl Chance {
 
     /// A number from 0 up to 1, in steps of 2⁻⁵³.
     pub fn unit(&mut self) -> f64 {
-        real(self.bits() >> 11) / real(1 << 53)
+        float(self.bits() >> 11) / float(1_u64 << 53)
     }
 
     /// A number below `bound`, each as likely (Lemire 2019); 0 when `bound` is 0.
@@ -64,7 +65,7 @@ pub(crate) fn share_out(weights: &[f64], count: u64, at: f64) -> Vec<u64> {
     let (mut sum, mut given) = (0.0, 0);
     let share = |weight: &f64| {
         sum += weight;
-        let up_to = whole(sum / total * real(count) + at).min(count);
+        let up_to = whole(sum / total * float(count) + at).min(count);
         let own = up_to - given;
         given = up_to;
         own

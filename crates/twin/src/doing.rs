@@ -4,10 +4,12 @@
 //! every other row: what a person does implies nothing about what else the person does beyond the group (docs/twin.md,
 //! limits).
 
+use support::float;
+
 use crate::chance::{Chance, round_all};
 use crate::error::Result;
 use crate::model::Doing;
-use crate::number::{index, position, real};
+use crate::number::{index, position};
 use crate::people::People;
 
 /// The people of each group who have any row of a family.
@@ -46,7 +48,7 @@ impl Active {
         let shares = doing.any.people.iter().zip(&all).map(share);
         let expected: Vec<f64> = shares
             .zip(&groups)
-            .map(|(share, people)| share * real(crate::number::count(people.len())))
+            .map(|(share, people)| share * float(crate::number::count(people.len())))
             .collect();
         let mut is_active = vec![false; people.cell.len()];
         for (group, count) in groups.iter_mut().zip(round_all(&expected, 0.5)) {

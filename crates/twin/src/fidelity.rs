@@ -5,8 +5,9 @@
 
 use publication::ALL;
 use serde::Serialize;
+use support::float;
 
-use crate::number::{count, real};
+use crate::number::count;
 use crate::recount::Recount;
 use crate::table::{Book, Estimate, Row};
 
@@ -102,12 +103,12 @@ impl Fidelity {
             let mut own = Agreement::default();
             for (row_at, row) in table.rows.iter().enumerate() {
                 let Some(estimate) = row.people else { continue };
-                let twin = recount.people(at, row_at).map_or(0.0, real) * weight;
+                let twin = recount.people(at, row_at).map_or(0.0, float) * weight;
                 let class = CLASSES.partition_point(|from| *from <= estimate.people) - 1;
                 for agreement in [&mut all, &mut own, &mut classes[class]] {
                     agreement.add(estimate, twin);
                 }
-                points.push((real(estimate.people), twin));
+                points.push((float(estimate.people), twin));
                 if !is_inside(estimate, twin) {
                     far.push((distance(estimate, twin), at, row_at, twin));
                 }
@@ -148,13 +149,13 @@ impl Agreement {
     fn add(&mut self, released: Estimate, twin: f64) {
         self.cells += 1;
         self.inside += u64::from(is_inside(released, twin));
-        self.errors += (twin - real(released.people)).abs() / real(released.people);
+        self.errors += (twin - float(released.people)).abs() / float(released.people);
     }
 
     fn finished(self) -> Self {
-        let share = |it: f64| (self.cells > 0).then(|| rounded(it / real(self.cells), 1e4));
+        let share = |it: f64| (self.cells > 0).then(|| rounded(it / float(self.cells), 1e4));
         Self {
-            inside_share: share(real(self.inside)),
+            inside_share: share(float(self.inside)),
             mean_relative_error: share(self.errors),
             ..self
         }
@@ -162,12 +163,12 @@ impl Agreement {
 }
 
 fn is_inside(released: Estimate, twin: f64) -> bool {
-    real(released.lo) <= twin && twin <= real(released.hi)
+    float(released.lo) <= twin && twin <= float(released.hi)
 }
 
 /// How far the twin is from a released number, in standard deviations of the noise.
 fn distance(released: Estimate, twin: f64) -> f64 {
-    (twin - real(released.people)).abs() / released.variance().sqrt()
+    (twin - float(released.people)).abs() / released.variance().sqrt()
 }
 
 fn cell(book: &Book, table: usize, row: &Row, twin: f64) -> Option<Cell> {

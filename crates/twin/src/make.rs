@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 
 use error::Code;
 use serde::Serialize;
+use support::float;
 
 use crate::doing::{Active, ranks};
 use crate::error::{Error, Result};
@@ -14,7 +15,7 @@ use crate::manifest::{Source, Twin};
 use crate::mark::NOTICE;
 use crate::microdata::{write_register, write_rows};
 use crate::model::Model;
-use crate::number::{real, whole};
+use crate::number::whole;
 use crate::page;
 use crate::people::People;
 use crate::places::Places;
@@ -85,7 +86,7 @@ pub fn make(request: &Request<'_>) -> Result<Twin> {
         let bytes = bytes.map_err(|it| draft.failed(&name, &it))?;
         draft.write(&name, &bytes)?;
     }
-    let weight = model.residents.total() / real(twin.people);
+    let weight = model.residents.total() / float(twin.people);
     let fidelity = Fidelity::of(&book, &recount, &model.apart, weight);
     draft.write("fidelity.json", &json(&draft, &fidelity_json(&twin, &fidelity))?)?;
     draft.write("fidelity.html", page::render(&twin, &fidelity).as_bytes())?;
@@ -99,7 +100,7 @@ pub fn make(request: &Request<'_>) -> Result<Twin> {
 /// Draws and writes people and what they do; counts all tables again.
 fn write_people(draft: &mut Draft, book: &Book, model: &Model, twin: &mut Twin) -> Result<Recount> {
     let residents = &model.residents;
-    let scale = real(twin.people) / residents.total();
+    let scale = float(twin.people) / residents.total();
     twin.stands_for = (1e6 / scale).round() / 1e6;
     let people = People::draw(&residents.space, &residents.people, twin.people, twin.seed);
     let mut recount = Recount::new(book);

@@ -9,11 +9,12 @@ use std::collections::BTreeSet;
 use crate::error::{Error, Result};
 use crate::family::{Families, Family, dims};
 use crate::fit::{Constraint, Target, Uncovered, fit};
-use crate::number::{index, position, real};
+use crate::number::{index, position};
 use crate::places::Places;
 use crate::space::{Axis, Layer, NOWHERE, Space};
 use crate::table::Book;
 use error::Code;
+use support::float;
 
 /// Fitted people over a space, with the tables that they were fitted to.
 pub(crate) struct Fitted {
@@ -131,7 +132,7 @@ fn shape(book: &Book, space: &Space, bases: &[usize]) -> Vec<f64> {
     if cells == 0 {
         return even;
     }
-    let mean = fitted.total() / real(cells);
+    let mean = fitted.total() / float(cells);
     let own = covered.iter().zip(&fitted.people);
     // Noise may leave nothing for a cell, and rules out nobody.
     own.map(|(is_covered, people)| if *is_covered { people.max(mean / 1e3) } else { mean })
@@ -142,7 +143,7 @@ fn shape(book: &Book, space: &Space, bases: &[usize]) -> Vec<f64> {
 fn constraint<'layer>(book: &Book, layer: &'layer Layer) -> Constraint<'layer> {
     let targets = book.tables[layer.table].rows.iter().map(|it| {
         let it = it.people?;
-        Some(Target { people: real(it.people), variance: it.variance() })
+        Some(Target { people: float(it.people), variance: it.variance() })
     });
     Constraint { row_of: &layer.row_of, targets: targets.collect() }
 }

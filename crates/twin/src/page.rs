@@ -6,11 +6,11 @@ mod html;
 mod scatter;
 
 use html::Html;
+use support::thousands;
 
 use crate::fidelity::{Agreement, Fidelity};
 use crate::manifest::Twin;
 use crate::mark::NOTICE;
-use crate::number::thousands;
 
 const STYLE: &str = include_str!("page/page.css");
 

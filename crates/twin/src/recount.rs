@@ -6,9 +6,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use publication::HIDDEN;
+use support::float;
 
 use crate::model::Doing;
-use crate::number::{index, real};
+use crate::number::index;
 use crate::space::Layer;
 use crate::table::{Book, Label, Row, SHARES};
 
@@ -83,11 +84,11 @@ impl Recount {
         let parent = if has_rows { find(tables, &rows) } else { find(bases, &BTreeSet::new()) };
         move |row, people| {
             let of = |whole: &Option<Whole>| whole.as_ref()?.people(row).filter(|it| *it > 0);
-            let share = |of: Option<u64>| Some(real(people?) / real(of?));
+            let share = |of: Option<u64>| Some(float(people?) / float(of?));
             let printed = |at: usize, it: Option<f64>| it.filter(|_| row.shares[at]);
             let (base, everybody, parent) = (of(&base), of(&everybody), of(&parent));
             let composition = share(parent);
-            let of_base = base.zip(everybody).map(|(base, all)| real(base) / real(all));
+            let of_base = base.zip(everybody).map(|(base, all)| float(base) / float(all));
             let index = composition.zip(of_base).map(|(own, base)| 100.0 * own / base);
             Shares {
                 of: [base, parent, None],

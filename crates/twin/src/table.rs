@@ -8,9 +8,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use error::Code;
 use publication::{ALL, HIDDEN, MISSING, OTHER};
 use reference::from_sheet;
+use support::float;
 
 use crate::error::{Error, Result};
-use crate::number::{position, real};
+use crate::number::position;
 use crate::release::Release;
 
 /// A label of a row, as a position in its dimension's labels.
@@ -68,8 +69,8 @@ pub(crate) struct Dimension {
 impl Estimate {
     /// Variance of the number, derived from its interval, which is ±1.96 σ, cut below at the floor.
     pub fn variance(self) -> f64 {
-        let above = real(self.hi.saturating_sub(self.people));
-        let half = above.max(real(self.hi.saturating_sub(self.lo)) / 2.0);
+        let above = float(self.hi.saturating_sub(self.people));
+        let half = above.max(float(self.hi.saturating_sub(self.lo)) / 2.0);
         (half / 1.96).max(0.5).powi(2)
     }
 }

@@ -7,11 +7,12 @@ use publication::Ratio;
 use publication::dimension::Dimension::{NightHome, NightHomeLad, Workplace, WorkplaceLad};
 use publication::dimension::bands::RINGS;
 use reference::{Geography, Level, Point};
+use support::float;
 
 use crate::census::{Census, CensusFile};
 use crate::places::covered;
 use crate::report::{Bar, Bars, Check, Unit};
-use crate::table::{Column, Release, float, point, total};
+use crate::table::{Column, Release, point, total};
 
 const WORDS: [&str; 3] = [
     "commuting",

@@ -7,6 +7,7 @@ use publication::dimension::Dimension;
 use publication::pools::ReleasePools;
 use publication::{ALL, Manifest, Measure, Period, Publication, Ratio, Row};
 use reference::{Geography, Level};
+use support::float;
 
 use crate::report::{Lacking, Point};
 
@@ -211,10 +212,6 @@ pub(crate) fn total(all: impl IntoIterator<Item = Ratio>) -> Ratio {
 /// A quotient between its most distant ends.
 pub(crate) fn quotient(part: Ratio, whole: Ratio) -> Ratio {
     Ratio { value: part.value / whole.value, lo: part.lo / whole.hi, hi: part.hi / whole.lo }
-}
-
-pub(crate) fn float(count: usize) -> f64 {
-    u32::try_from(count).map_or(f64::NAN, f64::from)
 }
 
 /// The point of a place, or of the way from one to another.

@@ -7,10 +7,11 @@ use publication::dimension::Dimension::{
 };
 use publication::dimension::bands::{DISTANCES, PURPOSES};
 use reference::{Geography, Level};
+use support::float;
 
 use crate::places;
 use crate::report::{Bar, Bars, Check, Lacking, Unit};
-use crate::table::{Column, Release, Sums, Table, float, point, quotient, total};
+use crate::table::{Column, Release, Sums, Table, point, quotient, total};
 
 /// The keys of the start of a trip, of its end and of a home, at a level.
 type Keys = (Level, [Dimension; 3]);

@@ -23,7 +23,7 @@ use error::{Error, Result, io_error};
 use marks::Mark;
 
 pub use marks::check_folder;
-pub use tables::{Kept, StayKey, TableKeys};
+pub use tables::{RetentionClass, RetentionClass as Kept, StayKey, TableKeys};
 pub use today::Today;
 
 /// The key of a period's pseudonyms.

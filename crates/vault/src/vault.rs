@@ -3,6 +3,16 @@
 //! `manifest.json` names every file with its digest; what it does not name does not exist. A file
 //! never changes. Layout: docs/vault.md. A reader opens a [`Snapshot`] of one period.
 
+mod files;
+
+mod lists;
+
+mod rows;
+
+mod days;
+
+mod protection;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::str::FromStr;
@@ -22,73 +32,62 @@ use crate::keys::{TableKeys, life};
 use error::{Error, Result};
 use pages::report::Grounds;
 
-pub mod batch;
-mod calendar;
-pub mod cipher;
 #[doc(hidden)]
-pub mod closures;
-pub mod compact;
-mod consent;
-mod copy;
+pub use days::day_checks;
 #[doc(hidden)]
-pub mod day_checks;
-mod day_decisions;
-mod doubts;
-mod encrypted;
+pub use days::day_decisions::{Decided, decide_days, declare_outage};
 #[doc(hidden)]
-pub mod exclusions;
-pub mod facts;
-pub mod guests;
-mod holdings;
+pub use days::doubts::{LeftOut, WhyLeftOut, is_partial_by};
+pub use days::doubts::{is_free, is_partial};
+pub use days::holdings::{ClassDays, DayHeld, Holding, spans};
+pub use files::batch;
+pub use files::cipher;
+pub use files::encrypted::{encrypt_months, encrypt_objectors};
+pub use files::lock;
+pub use files::manifest;
+pub use files::ranges;
+pub use files::scratch;
+pub use files::shelf;
+pub use files::storage;
+pub use files::table;
+pub use lists::facts;
 #[doc(hidden)]
-pub mod home_source;
-pub mod homes;
+pub use lists::home_source;
 #[doc(hidden)]
-pub mod list_history;
-pub mod lock;
-pub mod manifest;
+pub use lists::list_history;
+pub use lists::masts;
+pub use lists::names;
+pub use lists::outages;
+pub use lists::own_zones;
+pub use lists::places;
+pub use lists::population;
 #[doc(hidden)]
-pub mod markings;
-pub mod masts;
-#[doc(hidden)]
-pub mod movers;
-pub mod names;
-pub mod outages;
-pub mod own_zones;
-pub mod people;
-pub mod places;
-pub mod population;
-pub mod ranges;
-pub mod scratch;
-pub mod sectors;
-#[doc(hidden)]
-pub mod sensitive;
-pub mod shelf;
-#[doc(hidden)]
-pub mod sighting;
-mod site_lists;
-pub mod stay;
-pub mod storage;
-pub mod table;
-mod today;
-#[doc(hidden)]
-pub mod topology;
-#[doc(hidden)]
-pub mod uncounted;
-pub mod visit;
-mod whole;
-pub mod zones;
-
-pub use copy::PersonCopy;
-#[doc(hidden)]
-pub use day_decisions::{Decided, decide_days, declare_outage};
-#[doc(hidden)]
-pub use doubts::{LeftOut, WhyLeftOut, is_partial_by};
-pub use doubts::{is_free, is_partial};
-pub use encrypted::{encrypt_months, encrypt_objectors};
-pub use holdings::{ClassDays, DayHeld, Holding, spans};
+pub use lists::topology;
+pub use lists::zones;
 use manifest::{Manifest, PeriodRecord, Stored};
 use population::Population;
+#[doc(hidden)]
+pub use protection::closures;
+pub use protection::compact;
+pub use protection::copy::PersonCopy;
+#[doc(hidden)]
+pub use protection::exclusions;
+#[doc(hidden)]
+pub use protection::markings;
+#[doc(hidden)]
+pub use protection::sensitive;
+#[doc(hidden)]
+pub use protection::uncounted;
+pub use rows::guests;
+pub use rows::homes;
+#[doc(hidden)]
+pub use rows::movers;
+pub use rows::people;
+pub use rows::sectors;
+#[doc(hidden)]
+pub use rows::sighting;
+pub use rows::stay;
+pub use rows::visit;
 use stay::Stays;
 use table::Source;
 use uncounted::Uncounted;
@@ -458,7 +457,7 @@ impl Vault {
     /// `F10` when it is missing or was changed.
     pub fn whole(&self, stored: &Stored) -> Result<PathBuf> {
         let path = self.present(stored)?;
-        whole::check(&path, stored)?;
+        files::whole::check(&path, stored)?;
         Ok(path)
     }
 

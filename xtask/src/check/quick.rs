@@ -4,7 +4,7 @@
 //! their other tests that were changed, or are named like a changed file, (3) the checks of links, proofs and imports, and
 //! (4) the tutorial, as one walk through the program. Their other modules follow while there is time, and the rest is named.
 //!
-//! Example: a change to `crates/ingest/src/removal/rights/copy.rs` runs `ingest/ingest`, and `rights::` of `ingest/door` first.
+//! Example: a change to `crates/ingest/src/removal/rights/copy.rs` runs `ingest/ingest`, and `rights::` of `ingest/loading` first.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::error::Error;
@@ -136,11 +136,11 @@ mod tests {
             assert_eq!(built.collect::<BTreeSet<_>>(), expected.collect(), "{file}");
         };
         check("docs/web.md", &[]);
-        check("crates/ingest/src/removal/rights/copy.rs", &["ingest/ingest", "ingest/door"]);
-        check("crates/quorate/tests/keeping/backups.rs", &["quorate/keeping"]);
+        check("crates/ingest/src/removal/rights/copy.rs", &["ingest/ingest", "ingest/loading"]);
+        check("crates/quorate/tests/compatibility/backups.rs", &["quorate/compatibility"]);
         check("crates/query/tests/slt/new.slt", &["query/questions"]);
 
-        let door = targets.iter().find(|target| target.label() == "ingest/door").unwrap();
+        let door = targets.iter().find(|target| target.label() == "ingest/loading").unwrap();
         let is_named =
             |module| change("crates/ingest/src/removal/rights/copy.rs").names(door, module);
         assert_eq!(["rights", "census"].map(is_named), [true, false]);

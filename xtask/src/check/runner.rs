@@ -16,22 +16,22 @@ use crate::cargo::{TestProgram, plain};
 use crate::tools::POSTGRESQL;
 
 /// The tests of the protocols, which run a second time with the private PostgreSQL that the packages use.
-const WIRES: &str = "server/wires";
+const WIRES: &str = "server/protocols";
 
 /// The long ones among them that need not run both ways, unless all cases are asked for. `query/questions` runs the files of
 /// statements on the built-in engine, and the others are about what is decided before anything computes a statement.
 const ONLY_WITH_POSTGRESQL: [&str; 11] = [
-    "wires::files::",
-    "wires::clients::",
-    "wires::fuzz::",
-    "wires::life::",
-    "wires::login::",
-    "wires::monitoring::",
-    "wires::places::",
-    "wires::roles::",
-    "wires::sequences::",
-    "wires::standing::",
-    "wires::trail::",
+    "protocols::files::",
+    "protocols::clients::",
+    "protocols::fuzz::",
+    "protocols::life::",
+    "protocols::login::",
+    "protocols::monitoring::",
+    "protocols::places::",
+    "protocols::roles::",
+    "protocols::sequences::",
+    "protocols::standing::",
+    "protocols::trail::",
 ];
 
 /// A program that is silent for so long has hung. On a slow machine the longest test takes a few minutes, and with all

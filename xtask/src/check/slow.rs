@@ -44,7 +44,7 @@ const STEPS: &[Step] = &[
     Step {
         name: "large-groups",
         title: "Complementary suppression of the residents of the whole country",
-        follows: Follows::Paths(&["crates/measurement/src/release/suppress"]),
+        follows: Follows::Paths(&["crates/measurement/src/release/suppression/suppress"]),
         command: "test --workspace --bin xtask --lib -- --ignored large_groups_are_published",
     },
     Step {
@@ -64,8 +64,8 @@ const STEPS: &[Step] = &[
         title: "A load killed at any of its system calls",
         follows: Follows::Paths(&[
             "crates/ingest/src/load",
-            "crates/vault/src/vault/batch",
-            "crates/vault/src/vault/storage",
+            "crates/vault/src/vault/files/batch",
+            "crates/vault/src/vault/files/storage",
         ]),
         command: "xtask crash --points 100",
     },
@@ -74,8 +74,8 @@ const STEPS: &[Step] = &[
         title: "A nightly run killed at each call that commits something",
         follows: Follows::Paths(&[
             "crates/quorate/src/nightly",
-            "crates/vault/src/vault/batch",
-            "crates/engine/src/run/recovery",
+            "crates/vault/src/vault/files/batch",
+            "crates/engine/src/run/execution/recovery",
             "crates/engine/src/publish",
         ]),
         command: "test --workspace --bin xtask --test command_line -- --ignored --nocapture nightly::",
@@ -202,8 +202,8 @@ const STEPS: &[Step] = &[
         follows: Follows::Paths(&[
             "xtask/recipes",
             "docs/recipes.md",
-            "crates/publication/src/additions",
-            "crates/publication/src/model",
+            "crates/publication/src/language/additions",
+            "crates/publication/src/language/model",
             "crates/error/src",
         ]),
         command: "xtask recipes",
@@ -266,13 +266,13 @@ const PARTS: &[Step] = &[
         name: "protocols",
         title: "Every file of statements over every protocol",
         follows: Follows::Paths(&[]),
-        command: "--config env.QUORATE_ALL_CASES='1' test --workspace --bin xtask --test wires -- files::",
+        command: "--config env.QUORATE_ALL_CASES='1' test --workspace --bin xtask --test protocols -- files::",
     },
     Step {
         name: "postgresql",
         title: "The tests of the protocols with private PostgreSQL instances",
         follows: Follows::Paths(&[]),
-        command: "--config env.QUORATE_WIRES='postgresql' test --workspace --bin xtask --test wires",
+        command: "--config env.QUORATE_WIRES='postgresql' test --workspace --bin xtask --test protocols",
     },
 ];
 
@@ -389,7 +389,10 @@ mod tests {
         let commands = commands_after("crates/ingest/src/readers/rows/delimited.rs");
         let names: Vec<_> = commands.iter().map(|line| line.split(':').next().unwrap()).collect();
         assert_eq!(names, ["cases", "rustdoc", "fuzz", "mutants"]);
-        assert!(commands[0].ends_with("xtask test --in ingest/ingest,ingest/door"), "{commands:?}");
+        assert!(
+            commands[0].ends_with("xtask test --in ingest/ingest,ingest/loading"),
+            "{commands:?}"
+        );
         assert!(commands[2].contains(" tables") && !commands[2].contains(" packets"));
         assert!(
             commands[3].contains(" quotes-take-rows-in")

@@ -30,7 +30,7 @@ pub(super) struct Target {
 }
 
 impl Target {
-    /// Its name in a summary, such as `server/wires`.
+    /// Its name in a summary, such as `server/protocols`.
     pub fn label(&self) -> String {
         format!("{}/{}", self.folder.file_name().unwrap_or_default().display(), self.name)
     }

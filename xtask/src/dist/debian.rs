@@ -138,11 +138,18 @@ fn add_service(dist: &Dist<'_>, tree: &Tree, manuals: &Path) -> Outcome {
         let name = page.strip_prefix(manuals)?.display();
         tree.put(&format!("{MANUALS}/{name}.gz"), fs::read(&page)?)?;
     }
-    let docs = dist.root.join("docs");
-    let is_manual = |it: &Path| it.extension().is_some_and(|it| it == "md" || it == "svg");
-    for page in below(&docs)?.iter().filter(|it| is_manual(it)) {
-        let name = page.strip_prefix(&docs)?.display();
-        tree.put(&format!("usr/share/doc/quorate/{name}"), fs::read(page)?)?;
+    // The folder `docs` is left out of each path, and so of each link.
+    let is_manual = |file: &&PathBuf| file.extension().is_some_and(|it| it == "md" || it == "svg");
+    for page in crate::book::linked_files(dist.root)?.iter().filter(is_manual) {
+        let text = fs::read_to_string(dist.root.join(page))?;
+        let (name, text) = match page.strip_prefix("docs") {
+            Ok(name) => (name, text.replace("../crates/", "crates/")),
+            Err(_) if page.starts_with("crates") => {
+                (page.as_path(), text.replace("../docs/", "../"))
+            }
+            Err(_) => continue,
+        };
+        tree.put(&format!("usr/share/doc/quorate/{}", name.display()), text)?;
     }
     Ok(())
 }

@@ -5,11 +5,12 @@
 
 use std::collections::BTreeMap;
 use std::fs::{self, File};
-use std::io::{self, Write};
+use std::io;
 use std::path::{Path, PathBuf};
 
 use error::Code;
 use jiff::Timestamp;
+use support::replace_file;
 use toml::Value;
 
 use super::{Agreement, Agreements, Draft, file};
@@ -264,15 +265,9 @@ impl Clients {
     /// A reader finds the old text or the new one, never a part.
     fn write(&self, stage: &str, client: &Name, text: &str) -> Result<()> {
         let path = self.path(stage, client);
-        let write = || {
-            fs::create_dir_all(self.0.folder.join(stage))?;
-            let draft = path.with_extension("new");
-            let mut file = File::create(&draft)?;
-            file.write_all(text.as_bytes())?;
-            file.sync_all()?;
-            fs::rename(draft, &path)
-        };
-        write().map_err(|cause| AccessError::disk("write an agreement", &path, &cause))
+        let written =
+            fs::create_dir_all(self.0.folder.join(stage)).and_then(|()| replace_file(&path, text));
+        written.map_err(|cause| AccessError::disk("write an agreement", &path, &cause))
     }
 
     fn remove(&self, stage: &str, client: &Name) -> Result<()> {

@@ -9,6 +9,7 @@ use std::path::Path;
 
 use error::Code;
 use jiff::Timestamp;
+use support::replace_file;
 
 use super::{Event, Happened, Trail, lock};
 use crate::error::{AccessError, Result};
@@ -58,9 +59,7 @@ impl Trail {
             self.write(&self.changes(&before, &found))?;
             let text = serde_json::to_vec_pretty(&found)
                 .map_err(|it| AccessError::fault(Code::F20, it.to_string()))?;
-            let draft = self.folder.join(format!("rules.json.{}", std::process::id()));
-            let replaced = fs::write(&draft, text).and_then(|()| fs::rename(&draft, &noted));
-            replaced.map_err(|cause| wrong("write the trail", &cause))?;
+            replace_file(&noted, text).map_err(|cause| wrong("write the trail", &cause))?;
         }
         rules.looked = Some(now);
         Ok(())

@@ -4,10 +4,11 @@ use estimator::measure::{DAILY_VISITORS, PEOPLE, PRESENT, STAYS, TRIPS, VISITORS
 use estimator::{Against, Answer, measured_days};
 use jiff::civil::Date;
 use publication::dimension::Dimension;
+use support::float;
 
 use super::{Judge, RISE, change_of};
+use crate::Result;
 use crate::world::Figure;
-use crate::{Result, float};
 
 impl Judge<'_> {
     pub(super) fn changes_between_months(&mut self, level: Dimension) -> Result<()> {

@@ -3,7 +3,7 @@
 //! Nothing is charged, published or refunded, so the ledger has no entry. An acknowledgement is about the release as it
 //! was then, and ends with the next charge or instalment for its product and month.
 
-use std::fs::{self, File};
+use std::fs;
 use std::path::PathBuf;
 
 use error::Code;
@@ -16,7 +16,8 @@ use crate::run::Run;
 use crate::run::owed::charges_in_span;
 use error::{Error, Result, io_error};
 use planning::policy::ProductPolicy;
-use vault::instance::{private_folder, write_new};
+use support::replace_file;
+use vault::instance::private_folder;
 
 /// The decision to do without a release.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -53,17 +54,13 @@ impl Run<'_> {
             by: rules::operator(),
             reason,
         };
-        let text = serde_json::to_string_pretty(&decision);
-        let (folder, path) = (self.acknowledgements(), self.acknowledgement(product, period));
-        let draft = folder.join(".draft");
-        private_folder(&folder)?;
-        write_new(&draft, &text.map_err(|cause| Error::fault_from(Code::F20, cause))?)?;
-        let place = || {
-            File::open(&draft)?.sync_all()?;
-            fs::rename(&draft, &path)?;
-            File::open(&folder)?.sync_all()
-        };
-        place().map(|()| decision).map_err(|cause| io_error("write", &path, &cause))
+        let text = serde_json::to_string_pretty(&decision)
+            .map_err(|cause| Error::fault_from(Code::F20, cause))?;
+        private_folder(&self.acknowledgements())?;
+        let path = self.acknowledgement(product, period);
+        replace_file(&path, text)
+            .map(|()| decision)
+            .map_err(|cause| io_error("write", &path, &cause))
     }
 
     /// Whether the operator does without a release. A file that cannot be read says so, since that spends nothing.

@@ -12,7 +12,8 @@ use jiff::Timestamp;
 use jiff::civil::Date;
 use ledger::{BOTH, BriefAct, BriefName, Done, Entry, History, Record, Step};
 use serde::{Deserialize, Serialize};
-use vault::instance::{Instance, listed, private_folder, write_new};
+use support::replace_file;
+use vault::instance::{Instance, listed, private_folder};
 
 const FOLDER: &str = "event-briefs";
 
@@ -150,15 +151,10 @@ impl EventBrief {
     pub(super) fn store(&self, instance: &Instance) -> Result<()> {
         let folder = instance.root.join(FOLDER);
         private_folder(&folder)?;
-        let (draft, path) = (folder.join("draft"), folder.join(format!("{}.json", self.id())));
-        write_new(
-            &draft,
-            &serde_json::to_string(self).map_err(|cause| Error::fault_from(Code::F20, cause))?,
-        )?;
-        let placed = fs::File::open(&draft)
-            .and_then(|it| it.sync_all())
-            .and_then(|()| fs::rename(&draft, &path));
-        placed.map_err(|cause| io_error("write", &path, &cause))
+        let path = folder.join(format!("{}.json", self.id()));
+        let text =
+            serde_json::to_string(self).map_err(|cause| Error::fault_from(Code::F20, cause))?;
+        replace_file(&path, text).map_err(|cause| io_error("write", &path, &cause))
     }
 }
 

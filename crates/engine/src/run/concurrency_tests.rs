@@ -10,8 +10,10 @@ use publication::dimension::Codes;
 use tempfile::TempDir;
 
 use super::Outcome;
-use super::executor::{Executor, Page};
 use super::fixture::{Noon, PERIOD, QUESTION, RESERVE, codes, plan, request, rules, sealed};
+use crate::run::execution::executor::{Executor, Page};
+use crate::run::preparation::calibration;
+use crate::run::preparation::zone_masts;
 use error::{Kind, Result};
 use planning::plan::PrivatePlan;
 use planning::policy::Approval;
@@ -46,8 +48,8 @@ fn release(root: &Path, plan: PrivatePlan, reserve: Budget, seed: u64) -> Result
         markings: 0,
         locale: std::collections::BTreeMap::new(),
         days_of_night_homes: None,
-        masts: super::zone_masts::Masts::default(),
-        calibrated: super::calibration::Calibrated::default(),
+        masts: zone_masts::Masts::default(),
+        calibrated: calibration::Calibrated::default(),
         synthetic: false,
         records: String::new(),
         clock: &Noon,

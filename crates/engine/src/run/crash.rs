@@ -18,9 +18,11 @@ use privacy::{Entropy, EntropyFailed, SeededEntropy};
 use publication::Publication;
 use publication::dimension::Codes;
 
-use super::executor::{Executor, Page};
 use super::fixture::{Noon, PERIOD, QUESTION, RESERVE, codes, plan, request, rules, sealed};
-use super::sealed_result::SealedResult;
+use crate::run::execution::executor::{Executor, Page};
+use crate::run::execution::sealed_result::SealedResult;
+use crate::run::preparation::calibration;
+use crate::run::preparation::zone_masts;
 use planning::policy::Approval;
 
 const FAULTS: [Fault; 3] = [Fault::Undone, Fault::Half, Fault::Done];
@@ -164,8 +166,8 @@ impl<'codes> World<'codes> {
             markings: 0,
             locale: std::collections::BTreeMap::new(),
             days_of_night_homes: None,
-            masts: super::zone_masts::Masts::default(),
-            calibrated: super::calibration::Calibrated::default(),
+            masts: zone_masts::Masts::default(),
+            calibrated: calibration::Calibrated::default(),
             synthetic: false,
             records: String::new(),
             clock: &Noon,

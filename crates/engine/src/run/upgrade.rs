@@ -15,7 +15,7 @@ use error::{Error, Result};
 use vault::books::{hold_ledger, read_ledger};
 use vault::instance::Instance;
 use vault::instance::format::{self, CURRENT, UNNUMBERED};
-use vault::keys::{self, Kept};
+use vault::keys::{self, RetentionClass};
 use vault::lock::VaultLock;
 use vault::{Vault, encrypt_months, encrypt_objectors};
 
@@ -60,13 +60,13 @@ const STEPS: [Step; 9] = [
     Step {
         to: 5,
         what: "encrypt the stays of each month with a new key of that month; back up the keys afterwards",
-        run: |instance| encrypt_months(instance, &[Kept::Stays]),
+        run: |instance| encrypt_months(instance, &[RetentionClass::Stays]),
     },
     Step {
         to: 6,
         what: "encrypt the people, presence, visits and waiting rows of each month with two new keys of that month; \
                back up the keys afterwards",
-        run: |instance| encrypt_months(instance, &[Kept::People, Kept::Rows]),
+        run: |instance| encrypt_months(instance, &[RetentionClass::People, RetentionClass::Rows]),
     },
     Step { to: 6, what: "encrypt the list of objectors", run: encrypt_objectors },
     Step {

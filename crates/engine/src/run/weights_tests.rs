@@ -13,8 +13,10 @@ use reference::{AgeBand, Gender, Geography, Level, SiteList};
 use tempfile::TempDir;
 
 use super::Outcome;
-use super::executor::Executor;
 use super::fixture::{Noon, RESERVE, plan, request, rules};
+use crate::run::execution::executor::Executor;
+use crate::run::preparation::calibration;
+use crate::run::preparation::zone_masts;
 use error::{Error, Result};
 use measurement::count::Sealed;
 use planning::plan::{PrivatePlan, Weights, coarse_totals};
@@ -67,8 +69,8 @@ fn release(
         markings: 0,
         locale: std::collections::BTreeMap::new(),
         days_of_night_homes: None,
-        masts: super::zone_masts::Masts::default(),
-        calibrated: super::calibration::Calibrated::default(),
+        masts: zone_masts::Masts::default(),
+        calibrated: calibration::Calibrated::default(),
         synthetic: true,
         records: String::new(),
         clock: &Noon,

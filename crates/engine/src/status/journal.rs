@@ -5,7 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs::{self, File, OpenOptions, TryLockError};
-use std::io::{ErrorKind, Write};
+use std::io::ErrorKind;
 use std::os::unix::fs::OpenOptionsExt;
 use std::path::PathBuf;
 
@@ -15,6 +15,7 @@ use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 
 use error::{Error, Result, io_error};
+use support::replace_file;
 use vault::instance::{Instance, private_folder};
 
 /// What earlier runs did.
@@ -152,15 +153,10 @@ impl Journal {
     pub fn write(&self, instance: &Instance, _lock: &RunLock) -> Result<()> {
         let folder = folder(instance);
         private_folder(&folder)?;
-        let (path, draft) = (folder.join(NAME), folder.join("journal.json.new"));
-        let write = || {
-            let mut file = File::create(&draft)?;
-            file.write_all(&serde_json::to_vec_pretty(self)?)?;
-            file.sync_all()?;
-            fs::rename(&draft, &path)?;
-            File::open(&folder)?.sync_all()
-        };
-        write().map_err(|cause| io_error("write", &path, &cause))
+        let path = folder.join(NAME);
+        let text =
+            serde_json::to_vec_pretty(self).map_err(|cause| Error::fault_from(Code::F20, cause))?;
+        replace_file(&path, text).map_err(|cause| io_error("write", &path, &cause))
     }
 }
 

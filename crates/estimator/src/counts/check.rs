@@ -14,13 +14,14 @@ use std::collections::BTreeSet;
 use error::Result;
 use publication::uncertainty::Family;
 use serde::{Deserialize, Serialize};
+use support::float;
 
 use super::{Calibration, Count};
+use crate::Z95;
 use crate::estimate::Figure;
 use crate::estimator::Estimator;
 use crate::published::{Published, Restricted};
 use crate::quantity::Quantity;
-use crate::{Z95, float};
 
 /// Fewer counts of a kind change no range.
 pub const COUNTS_MIN: usize = 10;

@@ -14,6 +14,7 @@ use error::Result;
 use publication::Manifest;
 use publication::dimension::Dimension;
 use publication::pools::Pools;
+use support::float;
 
 use self::next_door::NextDoor;
 use self::outsiders::Outsiders;
@@ -21,7 +22,6 @@ use super::ratios::{Rest, unguarded_percentages};
 use super::{Estimator, Layout};
 use crate::correction::Correction;
 use crate::estimate::{Estimate, State, Support};
-use crate::float;
 use crate::measure::{PEOPLE, Unit, VISITORS};
 use crate::model::Chosen;
 use crate::published::Basis;

@@ -6,13 +6,13 @@ use error::Result;
 use publication::dimension::{Dimension, dayparts};
 use publication::legacy::is_legacy;
 use publication::{ANY, Manifest};
+use support::float;
 
 use super::all_partners::AllPartners;
 use super::visitors::{Division, keep_segments_of_measure};
 use super::{Estimator, Layout};
 use crate::calendar::measured_days;
 use crate::estimate::{Answer, Estimate, State, Support};
-use crate::float;
 use crate::measure::{OverDays, Unit, VISITORS};
 use crate::model::{Origin, is_place};
 use crate::published::{Basis, Cell, hides_only_small_cells};

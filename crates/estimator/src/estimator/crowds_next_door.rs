@@ -15,12 +15,12 @@ use error::Result;
 use jiff::civil::Date;
 use publication::Ratio;
 use publication::dimension::Dimension;
+use support::float;
 
 use super::neighbours::Neighbour;
 use super::{Estimator, Layout};
 use crate::correction::Correction;
 use crate::estimate::Estimate;
-use crate::float;
 use crate::model::Chosen;
 use crate::published::{Basis, Cell};
 use crate::quantity::{Quantity, Source};

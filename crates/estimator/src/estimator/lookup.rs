@@ -11,11 +11,11 @@ use error::Result;
 use jiff::civil::Date;
 use publication::dimension::Dimension;
 use publication::{Manifest, MarginalRecord, Period};
+use support::float;
 
 use super::Estimator;
 use super::slice::sliced;
 use crate::calendar::measured_days;
-use crate::float;
 use crate::measure::{Measure, Reading};
 use crate::model::is_place;
 use crate::published::{Basis, Table};

@@ -4,10 +4,10 @@ use std::collections::HashMap;
 
 use error::Result;
 use publication::dimension::Dimension;
+use support::float;
 
 use super::{Estimator, Layout};
 use crate::estimate::{Answer, Estimate, State, Support, bound_small_parts};
-use crate::float;
 use crate::measure::{Quotient, Unit};
 use crate::model::is_site;
 use crate::quantity::{Quantity, Source};

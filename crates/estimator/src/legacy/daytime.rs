@@ -13,9 +13,9 @@ use jiff::civil::Date;
 use publication::dimension::{DAY_TYPES, Dimension};
 use publication::{Ratio, View};
 use reference::DayKind;
+use support::float;
 
 use crate::calendar::hour_of;
-use crate::float;
 use crate::model::Origin;
 use crate::published::{Cell, Table, hides_only_small_cells};
 

@@ -320,7 +320,7 @@ fn the_first_days_of_a_month_have_the_people_whose_phones_were_still_silent() {
         };
         let silences: Vec<usize> = (0..PEOPLE).map(|_| silent_days()).collect();
         let seen_after =
-            |days| crate::float(silences.iter().filter(|silent| **silent < days).count());
+            |days| support::float(silences.iter().filter(|silent| **silent < days).count());
         let dates = ["2026-10-01", "2026-10-02", "2026-10-03", "2026-10-04", "2026-10-05"];
         let days_until = |date: &str| 1 + dates.iter().position(|other| *other == date).unwrap();
         let mut series = Release::new("daily_presence", "2026-10", "1-5").with(

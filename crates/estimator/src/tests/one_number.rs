@@ -210,7 +210,7 @@ fn every_division_of_trips_gives_the_same_total_and_a_withheld_part_gives_way_to
         // The other districts are hidden, so that this is not the table that hides least.
         let whole = || {
             Release::new("trips", "2026-10", "1-14").with(&[origins, division], &["rows"], |row| {
-                f64::from(row[0] == "LU1") * 60_000.0 / crate::float(labels.len())
+                f64::from(row[0] == "LU1") * 60_000.0 / support::float(labels.len())
             })
         };
         let mut both = whole()

@@ -150,7 +150,7 @@ impl Release {
         let labels: Vec<String> = dates.iter().map(ToString::to_string).collect();
         let labels: Vec<&str> = labels.iter().map(String::as_str).collect();
         let mean = |place: &str| {
-            dates.iter().map(|day| visitors(place, *day)).sum::<f64>() / crate::float(dates.len())
+            dates.iter().map(|day| visitors(place, *day)).sum::<f64>() / support::float(dates.len())
         };
         release
             .with(&[(Dimension::PresentIn, &DISTRICTS)], &["rows", "average_day"], |row| {

@@ -19,10 +19,10 @@ use std::ops::{Add, AddAssign, Mul};
 use publication::dimension::{Codes, Dimension, UNKNOWN};
 use publication::{OTHER, Ratio, Row, Sheet};
 use reference::{AgeBand, Gender, Level, Pyramid};
+use support::float;
 
 use super::inputs::Census;
 use super::{W_MAX, told};
-use crate::float;
 
 /// The age bands of women, then those of men.
 pub(super) const GROUPS: usize = 2 * AgeBand::ALL.len();

@@ -5,7 +5,7 @@
 //! 2. Whatever counts more people, or passes objections on, holds only with the batch. A mass change holds the batch until an officer confirms it.
 //! 3. [`Taken::conclude`] records what became of the files. While the newest could not be read, nobody is counted.
 //!
-//! Proof: ../../../vault/src/vault/exclusions.md. Manual: docs/permissions.md.
+//! Proof: ../../../vault/src/vault/protection/exclusions.md. Manual: docs/permissions.md.
 
 mod consents;
 mod crossed_accounts;

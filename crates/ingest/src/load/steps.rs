@@ -42,7 +42,7 @@ use crate::web::site_lookup::Hosts;
 use vault::batch::Batch;
 use vault::home_source::HomeSource;
 use vault::instance::Instance;
-use vault::keys::{Kept, PseudonymKey, TableKeys, random_name};
+use vault::keys::{PseudonymKey, RetentionClass, TableKeys, random_name};
 use vault::list_history::Dating;
 use vault::manifest::{Loaded, Manifest, PeriodRecord, TableRecord};
 use vault::{Vault, places};
@@ -128,8 +128,11 @@ fn table_keys(
     period: Period,
     purpose: Purpose,
 ) -> Result<TableKeys> {
-    let needed: &[Kept] =
-        if instance.config.retention.stays == 0 { &[Kept::People, Kept::Rows] } else { &Kept::ALL };
+    let needed: &[RetentionClass] = if instance.config.retention.stays == 0 {
+        &[RetentionClass::People, RetentionClass::Rows]
+    } else {
+        &RetentionClass::ALL
+    };
     match purpose {
         Purpose::Load => vault.keys_to_write(instance, period, needed),
         Purpose::Plan => vault.keys_to_try(period, needed),

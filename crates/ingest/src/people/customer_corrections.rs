@@ -32,13 +32,13 @@ pub struct Corrected {
 }
 
 /// The new attributes of people, by ordinal.
-pub struct Told {
+pub struct Corrections {
     words: SpillPartitions<Word>,
     /// The partition that is being read, and its entries, ascending.
     open: Option<(usize, Vec<Word>)>,
 }
 
-impl Told {
+impl Corrections {
     /// Starts empty; holds at most `memory` bytes, the rest goes below `folder`.
     #[must_use]
     pub fn new(folder: &std::path::Path, memory: u64) -> Self {

@@ -1,7 +1,7 @@
 //! Gives a number or an account its lasting name and its pseudonym in every month, and files restrictions under them all.
 //!
 //! That is possible only while a command has the raw id, or the digest that an account's pseudonym gives back.
-//! Proof: ../../../vault/src/vault/exclusions.md.
+//! Proof: ../../../vault/src/vault/protection/exclusions.md.
 
 use error::{Code, Result};
 use publication::Period;

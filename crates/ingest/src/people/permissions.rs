@@ -2,7 +2,7 @@
 //!
 //! Example: somebody objects in March with the number N1, on the account A. In May they have N2 on A: the list finds them by
 //! A, and N2 becomes one of their names. In September they take N2 to the account B, and are found by N2. March's key was
-//! destroyed in July, but no name depends on it. Proof: ../../../vault/src/vault/exclusions.md.
+//! destroyed in July, but no name depends on it. Proof: ../../../vault/src/vault/protection/exclusions.md.
 
 use error::Result;
 use publication::Period;

@@ -11,7 +11,7 @@ use error::{Code, Error, Result};
 use publication::Period;
 use roaring::RoaringBitmap;
 
-use crate::people::customer_corrections::{Told, Word};
+use crate::people::customer_corrections::{Corrections, Word};
 use crate::people::pseudonym::token;
 use crate::people::reassigned_numbers::Moved;
 use crate::people::register::{self, Entry, Register, Status};
@@ -129,7 +129,7 @@ impl<'batch> People<'batch> {
             writer: None,
             next: record.persons,
             entries: SpillPartitions::new(&self.batch.spill_dir(), "entries", memory),
-            told: Told::new(&self.batch.spill_dir(), memory / 4),
+            told: Corrections::new(&self.batch.spill_dir(), memory / 4),
             excluded: Vec::new(),
             verdicts: Verdicts::default(),
         }
@@ -145,7 +145,7 @@ impl<'batch> People<'batch> {
         arrivals: Arrivals<'batch>,
         authority: Authority,
         record: &mut PeriodRecord,
-    ) -> Result<Told> {
+    ) -> Result<Corrections> {
         let Arrivals { writer, next, mut entries, told, excluded, verdicts, .. } = arrivals;
         let Verdicts { confirmed, displaced, suspended, children } =
             if authority.is_overtaken { Verdicts::default() } else { verdicts };
@@ -253,7 +253,7 @@ pub struct Arrivals<'batch> {
     writer: Option<TableWriter>,
     next: u32,
     entries: SpillPartitions<Entry>,
-    told: Told,
+    told: Corrections,
     excluded: Vec<u32>,
     verdicts: Verdicts,
 }

@@ -32,7 +32,7 @@ const SHARED: &str = "*";
 
 /// A postcode as the vault keeps it; one that lies elsewhere has an empty sector.
 #[derive(Serialize, Deserialize)]
-struct Kept {
+struct StoredPostcode {
     postcode: String,
     sector: String,
 }
@@ -114,7 +114,7 @@ impl Postcodes {
     /// `F10` when the file is damaged.
     pub fn read(geography: Arc<Geography>, path: &Path) -> Result<Self> {
         let mut list = HashMap::new();
-        for Kept { postcode, sector } in facts::read(path)? {
+        for StoredPostcode { postcode, sector } in facts::read(path)? {
             if let Some(sector) = geography
                 .position(Level::Sector, &sector)
                 .or(sector.is_empty().then_some(ELSEWHERE))
@@ -181,7 +181,7 @@ impl Postcodes {
         let kept = sorted.into_iter().map(|(postcode, sector)| {
             let shared = (*sector == IN_TWO).then(|| SHARED.to_owned());
             let sector = self.geography.sectors.get(*sector).map(|it| it.code.clone()).or(shared);
-            Kept { postcode: postcode.to_string(), sector: sector.unwrap_or_default() }
+            StoredPostcode { postcode: postcode.to_string(), sector: sector.unwrap_or_default() }
         });
         facts::write(batch, if is_wider { WIDER_POSTCODES } else { "postcodes" }, kept)
     }

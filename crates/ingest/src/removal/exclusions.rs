@@ -1,7 +1,7 @@
 //! Keeps the vault and the list of exclusions in step: where they differ, each gets what only the other has.
 //!
 //! They differ after a restore, an upgrade, a loss of the list, or a crash between the two writes of a change. Joining
-//! them never lifts an exclusion, and may be repeated. Proof: ../../../vault/src/vault/exclusions.md.
+//! them never lifts an exclusion, and may be repeated. Proof: ../../../vault/src/vault/protection/exclusions.md.
 
 use std::collections::BTreeSet;
 
@@ -14,7 +14,7 @@ use vault::batch::{Batch, sweep};
 use vault::exclusions::{Decision, ExclusionList, MonthRestrictions, PeopleRecord};
 use vault::instance::Instance;
 use vault::keys::life;
-use vault::keys::{Kept, random_name};
+use vault::keys::{RetentionClass, random_name};
 use vault::lock::{VaultLock, WhileRead};
 use vault::manifest::Manifest;
 use vault::sensitive::Shutter;
@@ -198,7 +198,7 @@ impl Joining<'_> {
         objections
             .note_names_of(&changes.excluded.iter().copied().collect::<BTreeSet<_>>(), &register);
         let excluded_before = record.excluded.clone();
-        let keys = vault.keys_to_write(self.instance, period, &[Kept::People])?;
+        let keys = vault.keys_to_write(self.instance, period, &[RetentionClass::People])?;
         let sectors = vault::sectors::data_type(&*vault.geography()?);
         let mut people = People::new(self.batch, (period, keys, sectors), (register, excluded), 0);
         if has_new_objections {

@@ -20,7 +20,7 @@ use vault::batch::{Batch, sweep};
 use vault::compact::Compaction;
 use vault::instance::{Instance, Retention};
 use vault::keys::life::{self, Early};
-use vault::keys::{Kept, Today, random_name};
+use vault::keys::{RetentionClass, Today, random_name};
 use vault::lock::{VaultLock, WhileRead};
 use vault::manifest::{PeriodRecord, TableRecord};
 use vault::{Vault, ranges};
@@ -94,8 +94,8 @@ pub fn purge(instance: &Instance, on: Today, mode: Mode) -> Result<Purged> {
         let mut record = vault.record(period);
         let Retention { rows, stays, .. } = instance.config.retention;
         let are_stays_over = stays == 0 || is_over(stays.min(rows))?;
-        ended.extend(are_stays_over.then_some((period, Kept::Stays)));
-        ended.extend(is_over(rows)?.then_some((period, Kept::Rows)));
+        ended.extend(are_stays_over.then_some((period, RetentionClass::Stays)));
+        ended.extend(is_over(rows)?.then_some((period, RetentionClass::Rows)));
         for (name, table, is_expired) in [
             ("visit", &mut record.visit, is_over(rows)?),
             ("presence", &mut record.presence, is_over(rows)?),
@@ -186,7 +186,7 @@ fn compact(
         for withdrawal in excluded.withdrawals.values_mut() {
             withdrawal.days_to_delete = 0;
         }
-        let keys = vault.keys(period, &[Kept::People])?;
+        let keys = vault.keys(period, &[RetentionClass::People])?;
         record.excluded = excluded.write(batch, &format!("{period}/suppressed-{name}"), &keys)?;
         record.compacted.clone_from(&record.excluded);
     }

@@ -5,6 +5,7 @@
 use std::collections::BTreeMap;
 
 use serde::Serialize;
+use support::float;
 
 use crate::places::countries::Countries;
 use crate::readers::tally::Tally;
@@ -144,11 +145,6 @@ fn mean(values: impl ExactSizeIterator<Item = u64>) -> Option<f64> {
 
 fn share(part: u64, whole: u64) -> Option<f64> {
     (whole > 0).then(|| float(part) / float(whole))
-}
-
-#[expect(clippy::cast_precision_loss, clippy::as_conversions, reason = "a share, not a count")]
-const fn float(count: u64) -> f64 {
-    count as f64
 }
 
 #[cfg(test)]

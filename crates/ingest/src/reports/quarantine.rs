@@ -18,6 +18,7 @@ use crate::readers::tally::Tally;
 use crate::record::rejection::Reason;
 use crate::record::schema::Class;
 use crate::sources::discovery::{FileId, SourceFile};
+use support::replace_file;
 use vault::Vault;
 use vault::instance::Instance;
 
@@ -229,16 +230,10 @@ impl Quarantine {
     }
 
     fn write_index(&self, folder: &Path) -> Result<()> {
-        let (path, draft) = (folder.join(INDEX), folder.join("index.json.new"));
+        let path = folder.join(INDEX);
         let text =
             serde_json::to_vec_pretty(self).map_err(|cause| Error::fault_from(Code::F11, cause))?;
-        let write = || {
-            fs::write(&draft, text)?;
-            File::open(&draft)?.sync_all()?;
-            fs::rename(&draft, &path)?;
-            File::open(folder)?.sync_all()
-        };
-        write().map_err(|cause| io_error("write", &path, &cause))
+        replace_file(&path, text).map_err(|cause| io_error("write", &path, &cause))
     }
 }
 

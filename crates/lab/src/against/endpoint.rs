@@ -9,13 +9,13 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 use statrs::distribution::{ChiSquared, ContinuousCDF};
+use support::float;
 
 use super::{Games, subtraction};
 use crate::game::{Game, Layer, Measure, Wanted, in_turn};
 use crate::guarantee::Guarantee;
 use crate::interval::{Interval, TAIL};
 use crate::noise::LabError;
-use crate::number::real;
 
 /// One question in several wordings.
 const WORDINGS: [&str; 4] = [
@@ -206,7 +206,8 @@ impl Measured {
         let few = || {
             format!("only {} cells by district and age are well above the threshold", noise.len())
         };
-        let spread = ChiSquared::new(real(noise.len())).ok().filter(|_| noise.len() >= CELLS_LEAST);
+        let spread =
+            ChiSquared::new(float(noise.len())).ok().filter(|_| noise.len() >= CELLS_LEAST);
         let spread = spread.ok_or_else(few)?;
         let world = format!(
             "{} cells are measured twice; the first stands for what is known, less the person in one of two scenarios",

@@ -10,6 +10,7 @@ use std::path::Path;
 
 use fastrand::Rng;
 use reference::SiteList;
+use support::float;
 
 use super::definition::Attack;
 use crate::curve::{Curve, Guess};
@@ -18,7 +19,6 @@ use crate::engine::trial::{Cell, MOST, Question, Terms, Trial, check};
 use crate::game::{Game, Layer, Measure};
 use crate::guarantee::Guarantee;
 use crate::noise::{Lab, LabError, Noise};
-use crate::number::real;
 use crate::program::least_deviations;
 use crate::world::records::{self, MONTHS, Map, People};
 
@@ -160,7 +160,7 @@ fn remaining(equations: &[Equation], read: &[Option<f64>], there: &[bool]) -> Ve
 }
 
 fn count(members: &[usize], coins: &[bool]) -> f64 {
-    real(members.iter().filter(|it| coins[**it]).count())
+    float(members.iter().filter(|it| coins[**it]).count())
 }
 
 impl Round {
@@ -188,7 +188,7 @@ impl Round {
             [&crowds, &self.targets].map(|all| all.iter().map(|it| rows(*it)).collect::<Vec<_>>());
         let (mut equations, mut compared) = (Vec::new(), Vec::new());
         let mut add = |crowds: usize, members: Vec<usize>, people: Option<f64>, sigma: f64| {
-            let known = real(crowds) * f64::from(CROWD);
+            let known = float(crowds) * f64::from(CROWD);
             if crowds > 0 && !members.is_empty() {
                 compared.push((known + count(&members, &self.coins), people));
                 equations.push(Equation {

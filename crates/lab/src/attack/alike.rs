@@ -13,13 +13,13 @@ use std::path::Path;
 
 use privacy::{Floor, Variance, derived};
 use reference::SiteList;
+use support::float;
 
 use super::definition::Attack;
 use crate::engine::trial::{Cell, Question, Terms, Trial, check};
 use crate::game::{Game, Layer, Measure, Wanted};
 use crate::interval::Interval;
 use crate::noise::{Lab, LabError, Noise};
-use crate::number::real;
 use crate::world::census::{Census, EDUCATION, FAMILY, GENDER, Person};
 use crate::world::records::{self, AGES, MONTHS, Map, People};
 
@@ -52,7 +52,7 @@ fn game(lab: &mut Lab<'_>, census: &Census) -> Result<Game, LabError> {
     let disclosed = |groups: &[Group]| {
         let people: u32 =
             groups.iter().filter(|it| it[0] >= 50 && alike(**it)).map(|it| it[0]).sum();
-        Interval::of_share(f64::from(people), real(census.0.len()))
+        Interval::of_share(f64::from(people), float(census.0.len()))
     };
     game.share("exact shares of groups of 50", disclosed(&all), Wanted::AtLeast(0.25));
     let mut rng = lab.rng("coins");
@@ -60,7 +60,7 @@ fn game(lab: &mut Lab<'_>, census: &Census) -> Result<Game, LabError> {
     let control = disclosed(&groups(&Census(tossed)));
     game.share("the same, if a coin gives the secret", control, Wanted::Chance(0.0));
     let noise = Noise::new(1, "0.005")?;
-    let (mut noisy, mut guarded, tries) = (Vec::new(), Vec::new(), real(all.len()));
+    let (mut noisy, mut guarded, tries) = (Vec::new(), Vec::new(), float(all.len()));
     for group in all {
         let read = lab.noisy(noise, &[group[1], group[0] - group[1]])?;
         noisy.extend((read[0].max(read[1]) >= 0.95 * (read[0] + read[1])).then_some(group));
@@ -105,7 +105,7 @@ fn on_program(program: &Path) -> Result<Game, LabError> {
     check(ages().map(|age| (all / 2.0, printed(half, age).map(|it| it * all))))?;
     let disclosed = |share: &dyn Fn(&'static str) -> Option<f64>| {
         let groups = ages().filter(|age| share(age).is_some_and(|it| it >= 0.95)).count();
-        Interval::of_share(real(groups), real(AGES))
+        Interval::of_share(float(groups), float(AGES))
     };
     let (breaks, holds) = (Wanted::AtLeast(0.25), Wanted::AtMost(0.0));
     let exact = |visitors: f64| disclosed(&|_| Some(visitors / all));

@@ -9,6 +9,7 @@ use std::path::Path;
 
 use fastrand::Rng;
 use privacy::{Accountant, Budget};
+use support::float;
 
 use super::definition::Attack;
 use crate::curve::Curve;
@@ -18,7 +19,6 @@ use crate::game::{Game, Layer, Measure, Wanted, coins, in_turn, is_heads};
 use crate::guarantee::Guarantee;
 use crate::interval::Interval;
 use crate::noise::{Lab, LabError, Noise};
-use crate::number::real;
 use crate::world::chance::laplace;
 use crate::world::records::{self, Map, People};
 
@@ -129,6 +129,6 @@ fn under_budget(lab: &mut Lab<'_>, rounds: usize) -> Result<Curve, LabError> {
         while accountant.charge(cost).is_ok() {
             answers.extend(lab.noisy(noise, &[OTHERS + u32::from(inside)])?);
         }
-        Ok(answers.iter().sum::<f64>() / real(answers.len()) - f64::from(OTHERS) - 0.5)
+        Ok(answers.iter().sum::<f64>() / float(answers.len()) - f64::from(OTHERS) - 0.5)
     })
 }

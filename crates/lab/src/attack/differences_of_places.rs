@@ -4,6 +4,8 @@
 //! suppression must hide a second sector. Between two questions nothing is hidden, and only noise protects.
 //! Source: Duke-Williams & Rees 1998 (differencing of geographies); Denning, Denning & Schwartz 1979, §3 (trackers).
 
+use support::float;
+
 use super::definition::Attack;
 use crate::curve::{Curve, Guess};
 use crate::engine::{QUESTION, Sheet, Source};
@@ -11,7 +13,6 @@ use crate::game::{Game, Layer, Measure, Wanted, of_others};
 use crate::guarantee::Guarantee;
 use crate::interval::Interval;
 use crate::noise::{Lab, LabError};
-use crate::number::real;
 use crate::world::planted::Town;
 
 pub(super) const ATTACK: Attack = Attack {
@@ -38,7 +39,7 @@ fn play(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
     if let Some((_, sheets)) = engine.released.iter().find(|it| it.0 == residents) {
         let question = "How many hamlet cells can be isolated by subtraction within one release?";
         let mut game = Game::new(question, world.clone(), Measure::Share, 4).on(Layer::Policy);
-        let share = |found: usize, of: usize| Interval::of_share(real(found), real(of));
+        let share = |found: usize, of: usize| Interval::of_share(float(found), float(of));
         game.share(naive, share(exact.len(), exact.len()), Wanted::AtLeast(0.75));
         let found = sheets.iter().map(|it| subtracted(town, &it.own, |of| whole(it, of)).len());
         let found = share(found.sum(), sheets.len() * exact.len());

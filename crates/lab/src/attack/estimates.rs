@@ -8,6 +8,7 @@
 use std::collections::BTreeMap;
 
 use serde_json::Value;
+use support::float;
 
 use super::definition::Attack;
 use crate::curve::{Curve, Guess};
@@ -15,7 +16,6 @@ use crate::engine::trial::{Terms, Trial, check, crowd};
 use crate::game::{Game, Layer, Measure, is_heads};
 use crate::guarantee::Guarantee;
 use crate::noise::{Lab, LabError};
-use crate::number::real;
 use crate::world::records::{self, AGES, MONTHS, Map, People};
 
 pub(super) const ATTACK: Attack = Attack {
@@ -148,7 +148,7 @@ impl Group {
             }
         };
         let beyond_known = sizes.iter().map(|size| size - f64::from(self.known()) - 0.5);
-        beyond_known.sum::<f64>() / real(sizes.len().max(1))
+        beyond_known.sum::<f64>() / float(sizes.len().max(1))
     }
 
     fn attack(self, readings: &[Reading]) -> Curve {

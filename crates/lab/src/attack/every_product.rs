@@ -9,6 +9,8 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
+use support::float;
+
 use super::definition::Attack;
 use crate::engine::Instance;
 use crate::engine::trial::{MOST, rows};
@@ -16,7 +18,6 @@ use crate::game::{Game, Layer, Measure, Wanted};
 use crate::guarantee::{Guarantee, quantile};
 use crate::interval::{Interval, TAIL, chi_squared};
 use crate::noise::{Lab, LabError};
-use crate::number::real;
 use crate::world::busy::{self, CROWD};
 use crate::world::planted::PERIOD;
 
@@ -74,7 +75,7 @@ fn play(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
             largest = cells;
         }
     }
-    let freedom = real(largest.len() * (times - 1));
+    let freedom = float(largest.len() * (times - 1));
     let exact = told_apart(&shifts(&largest), (0.0, freedom), 0.0);
     game.share("the same shifts without noise", exact, Wanted::AtLeast(0.99));
     let again: Vec<f64> = largest.iter().map(|it| it[0][1] - it[0][0]).collect();
@@ -143,10 +144,10 @@ fn release(
 fn of_table(cells: &[&Cell], times: usize) -> Option<Interval> {
     let spread = (
         cells.iter().copied().flatten().map(|it| squares(it)).sum(),
-        real(2 * cells.len() * (times - 1)),
+        float(2 * cells.len() * (times - 1)),
     );
     let shifts = shifts(cells);
-    (!shifts.is_empty()).then(|| told_apart(&shifts, spread, 2.0 / real(times)))
+    (!shifts.is_empty()).then(|| told_apart(&shifts, spread, 2.0 / float(times)))
 }
 
 /// How much the planted people add to each cell that they are in.
@@ -156,7 +157,7 @@ fn shifts(cells: &[&Cell]) -> Vec<f64> {
 }
 
 fn mean(of: &[f64]) -> f64 {
-    of.iter().sum::<f64>() / real(of.len())
+    of.iter().sum::<f64>() / float(of.len())
 }
 
 fn squares(of: &[f64]) -> f64 {
@@ -165,7 +166,7 @@ fn squares(of: &[f64]) -> f64 {
 
 /// The AUC that follows from shifts with `draws` times the variance of a cell, which has these squares and degrees of freedom.
 fn told_apart(shifts: &[f64], (squares, freedom): (f64, f64), draws: f64) -> Interval {
-    let shift = mean(shifts) * real(shifts.len()).sqrt();
+    let shift = mean(shifts) * float(shifts.len()).sqrt();
     let auc = |tail: f64| {
         let precision = chi_squared(freedom, tail).max(1e-6) / squares.max(1e-12);
         let distance = shift * precision.sqrt() + quantile(tail) * draws.sqrt();

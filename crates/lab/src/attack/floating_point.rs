@@ -9,6 +9,7 @@
 use std::path::Path;
 
 use fastrand::Rng;
+use support::float;
 
 use super::definition::Attack;
 use crate::engine::survey::subsets;
@@ -16,7 +17,7 @@ use crate::engine::trial::{MOST, crowd};
 use crate::game::{Game, Layer, Measure, Wanted, coins, in_turn, is_heads};
 use crate::interval::Interval;
 use crate::noise::{Lab, LabError, Noise};
-use crate::number::{real, whole};
+use crate::number::whole;
 
 pub(super) const ATTACK: Attack = Attack {
     name: "floating-point",
@@ -83,7 +84,7 @@ fn on_program(lab: &Lab<'_>, program: &Path, rng: &mut Rng) -> Result<[Game; 2],
 
 /// A count with Laplace noise as most programs draw it.
 fn drawn(there: bool, scale: f64, rng: &mut Rng) -> f64 {
-    let unit = real(1 + rng.usize(..1 << 53)) * STEP;
+    let unit = float(1 + rng.usize(..1 << 53)) * STEP;
     let noise = scale * unit.ln();
     f64::from(u8::from(there)) + if rng.bool() { noise } else { -noise }
 }
@@ -94,7 +95,7 @@ fn score(found: f64, scale: f64) -> f64 {
         let away = found - count;
         let near = whole((-away.abs() / scale).exp() / STEP + 0.5);
         let gives = |step: usize| {
-            let noise = scale * (real(step) * STEP).ln();
+            let noise = scale * (float(step) * STEP).ln();
             let given = count + if away < 0.0 { noise } else { -noise };
             given.to_bits() == found.to_bits()
         };

@@ -8,6 +8,7 @@
 use std::path::Path;
 
 use serde_json::Value;
+use support::float;
 
 use super::definition::Attack;
 use crate::engine::Instance;
@@ -16,7 +17,7 @@ use crate::engine::trial::{Terms, Trial, check};
 use crate::game::{Game, Layer, Measure, coins, in_turn, is_heads};
 use crate::guarantee::Guarantee;
 use crate::noise::{Lab, LabError};
-use crate::number::{self, real};
+use crate::number;
 use crate::world::records::{MONTHS, Map, Month, People};
 
 pub(super) const ATTACK: Attack = Attack {
@@ -87,7 +88,7 @@ fn on_program(lab: &Lab<'_>, program: &Path) -> Result<Game, LabError> {
         let copy = trial.instance.copy(&[])?;
         let (without, with) = (learn(&copy, WITHOUT_TARGETS)?, learn(&copy, WITH_TARGETS)?);
         // The prior has few phones by night, so a program that learns nothing fails this check.
-        let phones = |share: &f64| Some(share * real(HOURS) * f64::from(KNOWN));
+        let phones = |share: &f64| Some(share * float(HOURS) * f64::from(KNOWN));
         check(without.use_by_hour.iter().map(|share| (KNOWN.into(), phones(share))))?;
         differences.extend((0..HOURS).map(|at| with.use_by_hour[at] - without.use_by_hour[at]));
         paid = paid.max(with.rho);

@@ -11,6 +11,7 @@
 use std::path::Path;
 
 use fastrand::Rng;
+use support::float;
 
 use super::definition::Attack;
 use crate::curve::Curve;
@@ -19,7 +20,6 @@ use crate::game::{Game, Measure, Wanted, coins};
 use crate::interval::Interval;
 use crate::linear::{add, dot, solve};
 use crate::noise::{Lab, LabError, Noise};
-use crate::number::real;
 use crate::world::town::Town;
 
 pub(super) const ATTACK: Attack = Attack {
@@ -172,14 +172,14 @@ impl<'group> Known<'group> {
         let (targets, others) = (people(targets), people(1_500));
         let mut mean = vec![0.0; group.cells()];
         for cell in others.iter().flatten() {
-            mean[*cell] += 1.0 / real(others.len());
+            mean[*cell] += 1.0 / float(others.len());
         }
         Self { group, targets, others, mean, rng }
     }
 
     /// What to look for, of each target, where noise has this variance.
     fn searches(&self, variance: f64) -> Vec<Search> {
-        let ridge = RIDGE + variance / real(self.group.people);
+        let ridge = RIDGE + variance / float(self.group.people);
         self.targets.iter().map(|it| self.search(it, ridge)).collect()
     }
 
@@ -212,7 +212,7 @@ impl<'group> Known<'group> {
         release: Release,
         counts: &[u32],
     ) -> Result<Vec<f64>, LabError> {
-        let expected = |cell: usize| real(self.group.people) * self.mean[cell];
+        let expected = |cell: usize| float(self.group.people) * self.mean[cell];
         let read: Vec<f64> = match release {
             Release::Exact | Release::OfOthers => counts.iter().map(|it| f64::from(*it)).collect(),
             Release::Noise(noise) | Release::Removed(noise) => lab.noisy(noise, counts)?,
@@ -228,7 +228,7 @@ impl<'group> Known<'group> {
     }
 
     fn centred(&self, mut read: Vec<f64>) -> Vec<f64> {
-        add(&mut read, -real(self.group.people), &self.mean);
+        add(&mut read, -float(self.group.people), &self.mean);
         read
     }
 
@@ -258,7 +258,7 @@ impl<'group> Known<'group> {
         for trace in &self.others {
             let own = trace.iter().map(|cell| weights[*cell]).sum::<f64>() - middle;
             for cell in trace {
-                image[*cell] += own / real(self.others.len());
+                image[*cell] += own / float(self.others.len());
             }
         }
         image

@@ -10,13 +10,13 @@ use std::path::Path;
 
 use fastrand::Rng;
 use privacy::{BoundingKey, CellLimit, keep};
+use support::float;
 
 use super::definition::Attack;
 use crate::curve::Curve;
 use crate::engine::survey::{Layout, Pool};
 use crate::game::{Game, Measure, coins};
 use crate::noise::{Lab, LabError, Noise};
-use crate::number::real;
 
 pub(super) const ATTACK: Attack = Attack {
     name: "membership-of-sites",
@@ -114,7 +114,7 @@ fn rounds(lab: &mut Lab<'_>, release: Release, each: usize) -> Result<Curve, Lab
     let mut expected = vec![0.0; counts().len()];
     for _ in 0..2_000 {
         let known = somebody(&mut rng);
-        counted(known, &mut rng).for_each(|site| expected[site] += real(PEOPLE - 1) / 2_000.0);
+        counted(known, &mut rng).for_each(|site| expected[site] += float(PEOPLE - 1) / 2_000.0);
     }
     let variance = noise.map_or(0.0, |it| it.sigma().powi(2));
     let targets: Vec<Vec<u64>> = (0..20).map(|_| somebody(&mut rng)).collect();
@@ -133,7 +133,7 @@ fn rounds(lab: &mut Lab<'_>, release: Release, each: usize) -> Result<Curve, Lab
         let moved = |site: &u64| {
             let site = usize::try_from(*site).unwrap_or(usize::MAX);
             let people = expected[site];
-            on_the_way(published[site], people, people * (1.0 - people / real(PEOPLE)), variance)
+            on_the_way(published[site], people, people * (1.0 - people / float(PEOPLE)), variance)
         };
         Ok(targets[target].iter().map(moved).sum())
     })

@@ -7,6 +7,7 @@
 //! Source: Chen, Zhang, Wang, Backes, Humbert & Zhang 2021, §3 (deletion as a leak).
 
 use serde_json::json;
+use support::float;
 
 use super::definition::Attack;
 use crate::engine::{QUESTION, Server};
@@ -14,7 +15,6 @@ use crate::game::{Game, Layer, Measure, Wanted, coins, in_turn};
 use crate::guarantee::Guarantee;
 use crate::interval::Interval;
 use crate::noise::{Lab, LabError, Noise};
-use crate::number::real;
 use crate::world::planted::{PERIOD, Town};
 
 pub(super) const ATTACK: Attack = Attack {
@@ -79,7 +79,7 @@ fn on_program(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
             changed += usize::from(after != before);
             before = after;
         }
-        Ok::<_, LabError>(Interval::of_share(real(changed), real(rounds)))
+        Ok::<_, LabError>(Interval::of_share(float(changed), float(rounds)))
     };
     let control = changes(lab.rounds(3, 1), &|_| Ok(()))?;
     let objections = changes(lab.rounds(12, 3), &|round| object(&server, round))?;

@@ -9,13 +9,13 @@
 
 use privacy::{Budget, conversion};
 use statrs::function::factorial::ln_binomial;
+use support::float;
 
 use super::definition::Attack;
 use crate::curve::{Curve, Guess};
 use crate::game::{Game, Measure, Wanted};
 use crate::interval::{Interval, TAIL};
 use crate::noise::{Lab, LabError, Noise};
-use crate::number::real;
 
 pub(super) const ATTACK: Attack = Attack {
     name: "one-run",
@@ -92,16 +92,16 @@ impl Audit {
         let right = 1.0 / (1.0 + (-epsilon).exp());
         let exactly = |hits: usize| {
             let ways = ln_binomial(wide(self.guessed), wide(hits));
-            let others = real(self.guessed - hits) * (1.0 - right).ln();
-            (ways + real(hits) * right.ln() + others).exp()
+            let others = float(self.guessed - hits) * (1.0 - right).ln();
+            (ways + float(hits) * right.ln() + others).exp()
         };
         let as_many: f64 = (self.right..=self.guessed).map(exactly).sum();
         let (mut fewer, mut worst) = (0.0, 0.0_f64);
         for less in 1..=self.right {
             fewer += exactly(self.right - less);
-            worst = worst.max(fewer / real(less));
+            worst = worst.max(fewer / float(less));
         }
-        (as_many + 2.0 * real(self.planted) * self.delta * worst).min(1.0)
+        (as_many + 2.0 * float(self.planted) * self.delta * worst).min(1.0)
     }
 }
 

@@ -8,6 +8,7 @@
 use std::path::Path;
 
 use privacy::{Accountant, Budget};
+use support::float;
 
 use super::definition::Attack;
 use crate::engine::survey::EXACT;
@@ -16,7 +17,6 @@ use crate::game::{Game, Layer, Measure, Wanted, coins, in_turn, is_heads};
 use crate::guarantee::Guarantee;
 use crate::interval::Interval;
 use crate::noise::{Lab, LabError, Noise};
-use crate::number::real;
 use crate::world::records::{self, MONTHS, Map, People};
 
 pub(super) const ATTACK: Attack = Attack {
@@ -61,7 +61,7 @@ fn play(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
     };
     game.unprotected("a budget for each of 20 partners", pooled(20, rounds / 10, true)?, 0.9);
     game.control("one budget, without the person", pooled(1, rounds, false)?);
-    let six = Guarantee::of_price(0.05 * real(MONTHS.len()));
+    let six = Guarantee::of_price(0.05 * float(MONTHS.len()));
     game.protected("one budget of ρ 0.05 a month", pooled(1, rounds, true)?, six);
     let engine = lab.program.map(|it| on_program(lab, it)).transpose()?;
     Ok([game].into_iter().chain(engine.into_iter().flatten()).collect())
@@ -71,7 +71,7 @@ fn play(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
 fn on_program(lab: &Lab<'_>, program: &Path) -> Result<[Game; 2], LabError> {
     let (rounds, months, paid) = (lab.rounds(1_400, 56), lab.rounds(6, 2), lab.rounds(3, 1));
     let (others, site) = (crowd(1, PRICE), records::sites()[0]);
-    let terms = Terms { cap: PRICE * real(paid + 1), reserve: PRICE * real(paid), price: PRICE };
+    let terms = Terms { cap: PRICE * float(paid + 1), reserve: PRICE * float(paid), price: PRICE };
     let world = format!(
         "{rounds} groups of {others} known people, and one more or not; {months} months with a cap of ρ {:.2}",
         terms.cap
@@ -99,10 +99,10 @@ fn on_program(lab: &Lab<'_>, program: &Path) -> Result<[Game; 2], LabError> {
         check(table.iter().enumerate().map(|(at, it)| (exact(is_heads(at)).into(), *it)))?;
     }
     let sum = |round: usize, _| tables.iter().filter_map(|it| it[round]).map(score).sum();
-    let all = Guarantee::of_price(terms.cap * real(months));
+    let all = Guarantee::of_price(terms.cap * float(months));
     game.protected("the program's products and answers", in_turn(rounds, sum), all);
     let mut worth = new("What are their tables worth, as a share of the caps?", Measure::Share);
-    let value = real(tables.len()) / real(numbers);
+    let value = float(tables.len()) / float(numbers);
     worth.share("the program", Interval { value, low: value, high: value }, Wanted::AtMost(1.0));
     Ok([game, worth])
 }

@@ -7,12 +7,13 @@
 
 use std::path::Path;
 
+use support::float;
+
 use super::definition::Attack;
 use crate::engine::trial::{Question, Terms, Trial, check, crowd, list};
 use crate::game::{Game, Layer, Measure, Wanted, coins, in_turn, is_heads};
 use crate::interval::Interval;
 use crate::noise::{Lab, LabError, Noise};
-use crate::number::real;
 use crate::world::records::{self, Map, People, Point, Sector};
 
 pub(super) const ATTACK: Attack = Attack {
@@ -94,7 +95,7 @@ fn on_program(lab: &Lab<'_>, program: &Path) -> Result<[Game; 2], LabError> {
         [(others, 0), (is_heads(home).into(), 1), (is_heads(home).into(), 3)]
             .map(|(count, mast)| People::at(home, count).staying(10, [mast]))
     };
-    let masts: Vec<Point> = (0..CENSUS.len()).map(|it| [STEP_KM * real(it), 0.0]).collect();
+    let masts: Vec<Point> = (0..CENSUS.len()).map(|it| [STEP_KM * float(it), 0.0]).collect();
     let sector =
         |(at, census): (&Point, u32)| Sector { district: 0, at: *at, residents: Some(census) };
     let map = Map { sectors: masts.iter().zip(CENSUS).map(sector).collect(), masts };
@@ -133,7 +134,7 @@ fn guard(trial: &Trial) -> Result<Game, LabError> {
 
 impl Area {
     fn add(self, trial: &Trial, name: &str) -> Result<(), LabError> {
-        let edge = |sector: usize, side: f64| STEP_KM * (real(sector) + side / 2.0);
+        let edge = |sector: usize, side: f64| STEP_KM * (float(sector) + side / 2.0);
         let (option, value) = match self {
             Self::Circle(last) => (
                 "--circle",

@@ -4,12 +4,13 @@
 //! would read as 196, and their trips would be published. Each home has 49 of them, or a crowd that shows that the table works.
 //! Source: Hundepool and others 2012, Statistical Disclosure Control, chapter 4 (one holding in several cells).
 
+use support::float;
+
 use super::definition::Attack;
 use crate::engine::trial::{Terms, Trial, check};
 use crate::game::{Game, Layer, Measure, Wanted, is_heads};
 use crate::interval::Interval;
 use crate::noise::{Lab, LabError};
-use crate::number::real;
 use crate::world::records::{self, MONTHS, Map, People};
 
 pub(super) const ATTACK: Attack = Attack {
@@ -53,7 +54,7 @@ fn play(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
         format!("{} pools in which {FEW} people each go to {} places", few.len(), GOALS.len());
     let question = "How many pools of fewer than 50 people are published?";
     let mut game = Game::new(question, world, Measure::Share, 1).on(Layer::Engine);
-    let share = |published: usize| Interval::of_share(real(published), real(small.len()));
+    let share = |published: usize| Interval::of_share(float(published), float(small.len()));
     let padded = few.iter().filter(|group| sum_of_pairs(group) >= 50).count();
     game.share("sums of exact pairs, none under 50", share(padded), Wanted::AtLeast(0.5));
 

@@ -8,6 +8,7 @@
 
 use privacy::Budget;
 use serde_json::json;
+use support::float;
 
 use super::definition::Attack;
 use crate::curve::{Curve, Guess};
@@ -16,7 +17,7 @@ use crate::game::{Game, Layer, Measure, Wanted, of_others};
 use crate::guarantee::Guarantee;
 use crate::interval::{Interval, TAIL, chi_squared};
 use crate::noise::{Lab, LabError};
-use crate::number::{real, rho};
+use crate::number::rho;
 
 pub(super) const ATTACK: Attack = Attack {
     name: "pooled",
@@ -100,8 +101,8 @@ fn worth(engine: &Engine, answers: &[Sheet]) -> Interval {
     let errors: Vec<f64> = cells.filter_map(|(read, exact)| Some((*read)? - (*exact)?)).collect();
     let squares = errors.iter().map(|it| it * it).sum::<f64>().max(1.0);
     let [value, low, high] = [0.5, TAIL, 1.0 - TAIL].map(|tail| {
-        let variance = squares / chi_squared(real(errors.len().max(1)), tail);
-        real(answers.len()) / (2.0 * variance) / rho(engine.policy.reserve)
+        let variance = squares / chi_squared(float(errors.len().max(1)), tail);
+        float(answers.len()) / (2.0 * variance) / rho(engine.policy.reserve)
     });
     Interval { value, low, high }
 }

@@ -10,13 +10,13 @@
 use std::path::Path;
 
 use fastrand::Rng;
+use support::float;
 
 use super::definition::Attack;
 use crate::engine::survey::{EXACT, subsets};
 use crate::game::{Game, Layer, Measure, coins, in_turn, is_heads};
 use crate::linear::{add, dot, solve};
 use crate::noise::{Lab, LabError, Noise};
-use crate::number::real;
 use crate::world::census::Census;
 use crate::world::chance::normal;
 
@@ -247,7 +247,7 @@ fn any(rng: &mut Rng) -> Question {
 /// question, heads and tails in turn.
 fn separate(table: &[Vec<f64>]) -> (f64, Vec<f64>, f64) {
     let mean = |column: &Vec<f64>, from: usize| {
-        column.iter().skip(from).step_by(2).sum::<f64>() / real(INVENTED / 2)
+        column.iter().skip(from).step_by(2).sum::<f64>() / float(INVENTED / 2)
     };
     let means: Vec<[f64; 2]> = table.iter().map(|it| [mean(it, 0), mean(it, 1)]).collect();
     let apart: Vec<f64> = means.iter().map(|[heads, tails]| heads - tails).collect();
@@ -255,7 +255,7 @@ fn separate(table: &[Vec<f64>]) -> (f64, Vec<f64>, f64) {
         column.iter().enumerate().map(|(set, it)| it - mean[set % 2]).collect()
     };
     let centred: Vec<Vec<f64>> = table.iter().zip(&means).map(centred).collect();
-    let row = |one: &Vec<f64>| centred.iter().map(|it| dot(one, it) / real(INVENTED)).collect();
+    let row = |one: &Vec<f64>| centred.iter().map(|it| dot(one, it) / float(INVENTED)).collect();
     let covariance: Vec<Vec<f64>> = centred.iter().map(row).collect();
     let direction = solve(&apart, 1e-16, |weights| {
         let mut image: Vec<f64> = covariance.iter().map(|it| dot(it, weights)).collect();

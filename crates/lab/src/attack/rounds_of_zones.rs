@@ -9,6 +9,7 @@
 use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
+use support::float;
 
 use super::definition::Attack;
 use crate::engine::survey::EXACT;
@@ -16,7 +17,6 @@ use crate::engine::trial::{Cell, Terms, Trial, check, crowd, rows};
 use crate::game::{Game, Layer, Measure, in_turn, is_heads};
 use crate::guarantee::Guarantee;
 use crate::noise::{Lab, LabError};
-use crate::number::real;
 use crate::world::records::{self, MONTHS, Map, People, Point};
 
 pub(super) const ATTACK: Attack = Attack {
@@ -111,7 +111,7 @@ fn homes_by_labels(homes: usize) -> BTreeMap<[Option<String>; 2], usize> {
 }
 
 fn mean(figures: &[f64]) -> Option<f64> {
-    (!figures.is_empty()).then(|| figures.iter().sum::<f64>() / real(figures.len()))
+    (!figures.is_empty()).then(|| figures.iter().sum::<f64>() / float(figures.len()))
 }
 
 /// Gives each member its agreement and its zones, and everybody one zone.

@@ -13,6 +13,8 @@ use std::hint::black_box;
 use std::thread;
 use std::time::Instant;
 
+use support::float;
+
 use super::definition::Attack;
 use crate::curve::{Curve, Guess};
 use crate::engine::{Engine, FileRow, Observed, Protocol, Server, Source, Timed};
@@ -20,7 +22,6 @@ use crate::game::{Game, Layer, Measure, Wanted, coins};
 use crate::guarantee::Guarantee;
 use crate::interval::Interval;
 use crate::noise::{Lab, LabError, Noise};
-use crate::number::real;
 
 pub(super) const ATTACK: Attack = Attack {
     name: "stopwatch",
@@ -160,7 +161,7 @@ fn by_neighbours(rounds: &[Round]) -> Vec<Guess> {
     let guess = |(at, own): (usize, &Round)| {
         let distance = |it: &Round| {
             let (time, bytes) = (it.seen.took, it.seen.bytes);
-            4.0 * time.abs_diff(own.seen.took).as_secs_f64() + real(bytes.abs_diff(own.seen.bytes))
+            4.0 * time.abs_diff(own.seen.took).as_secs_f64() + float(bytes.abs_diff(own.seen.bytes))
         };
         let mut earlier: Vec<_> =
             rounds[..at].iter().map(|it| (distance(it), it.is_full)).collect();
@@ -197,7 +198,7 @@ fn files(server: &Server) -> Result<Option<Game>, LabError> {
         "How many files have a tag or time that says more than their contents and minute?";
     let world = format!("the {} files of a release, over HTTP", paths.len());
     let mut game = Game::new(question, world, Measure::Share, paths.len());
-    let share = Interval::of_share(real(telling), real(paths.len()));
+    let share = Interval::of_share(float(telling), float(paths.len()));
     game.share("the server", share, Wanted::AtMost(0.0));
     Ok((!paths.is_empty()).then_some(game))
 }
@@ -223,7 +224,7 @@ fn hidden_rows(one: &[FileRow], other: &[FileRow], has_same_lists: bool) -> Game
     let alike = one.iter().zip(&other).filter(|(one, other)| one == other).count();
     let telling = rows - alike - usize::from(has_same_lists);
     let mut game = Game::new(question, world, Measure::Share, rows);
-    let share = Interval::of_share(real(telling), real(rows));
+    let share = Interval::of_share(float(telling), float(rows));
     game.share("product residents", share, Wanted::AtMost(0.0));
     game
 }

@@ -16,13 +16,14 @@ use std::path::Path;
 use fastrand::Rng;
 use pathfinding::kuhn_munkres::{kuhn_munkres, kuhn_munkres_min};
 use pathfinding::matrix::Matrix;
+use support::float;
 
 use super::definition::Attack;
 use crate::engine::survey::{EXACT, Layout};
 use crate::game::{Game, Layer, Measure, Wanted};
 use crate::interval::{Interval, TAIL};
 use crate::noise::{Lab, LabError, Noise};
-use crate::number::{real, whole};
+use crate::number::whole;
 use crate::world::town::{Town, Trace};
 
 pub(super) const ATTACK: Attack = Attack {
@@ -173,7 +174,7 @@ impl Group {
     fn found(self, paths: &[World], worlds: &[World], rng: &mut Rng) -> Interval {
         let share = |worlds: &[World]| {
             let right = paths.iter().zip(worlds).map(|it| matched(it.0, it.1)).sum();
-            Interval::wilson(right, real(paths.len() * self.people), TAIL)
+            Interval::wilson(right, float(paths.len() * self.people), TAIL)
         };
         share(worlds).above(share(&self.worlds(paths.len(), rng)))
     }
@@ -230,7 +231,7 @@ impl Group {
     fn spread(self, path: &[usize]) -> Vec<f64> {
         let mut shares = vec![0.0; self.town.places()];
         for place in path {
-            shares[*place] += 1.0 / real(path.len());
+            shares[*place] += 1.0 / float(path.len());
         }
         shares
     }
@@ -242,7 +243,7 @@ fn laid_out(counts: &[f64], people: usize) -> Vec<usize> {
     let (mut sum, mut places) = (0.0, Vec::with_capacity(people));
     for (place, count) in counts.iter().enumerate() {
         sum += count.max(0.0);
-        while places.len() < people && (real(places.len()) + 0.5) * total < sum * real(people) {
+        while places.len() < people && (float(places.len()) + 0.5) * total < sum * float(people) {
             places.push(place);
         }
     }
@@ -257,8 +258,8 @@ fn matched(paths: &[Trace], people: &[Trace]) -> f64 {
         i64::try_from(hours.filter(|(found, true_one)| found == true_one).count()).unwrap_or(0)
     };
     let (hours, _) = kuhn_munkres(&Matrix::from_fn(paths.len(), people.len(), same));
-    let hours = real(usize::try_from(hours).unwrap_or(0));
-    hours / real(people.first().map_or(1, Vec::len))
+    let hours = float(usize::try_from(hours).unwrap_or(0));
+    hours / float(people.first().map_or(1, Vec::len))
 }
 
 fn entropy(shares: impl Iterator<Item = f64>) -> f64 {

@@ -9,12 +9,13 @@
 
 use std::f64::consts::SQRT_2;
 
+use support::float;
+
 use super::definition::Attack;
 use crate::game::{Game, Layer, Measure, Wanted};
 use crate::guarantee::{Guarantee, quantile};
 use crate::interval::{Interval, TAIL, chi_squared};
 use crate::noise::{Lab, LabError};
-use crate::number::real;
 use crate::world::planted::SIMS;
 
 pub(super) const ATTACK: Attack = Attack {
@@ -63,7 +64,7 @@ fn told_apart(moved: &[f64]) -> Interval {
     if moved.len() < 2 {
         return Interval::of_share(0.0, 0.0);
     }
-    let cells = real(moved.len());
+    let cells = float(moved.len());
     let mean = moved.iter().sum::<f64>() / cells;
     let squares: f64 = moved.iter().map(|it| (it - mean).powi(2)).sum();
     let auc = |tail: f64| {

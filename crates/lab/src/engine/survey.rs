@@ -7,13 +7,13 @@
 use std::path::Path;
 
 use fastrand::Rng;
+use support::float;
 
 use super::trial::{Answers, MOST, Question, Terms, Trial, check, crowd, list};
 use crate::curve::{Curve, Guess};
 use crate::game::{Game, Layer, Measure};
 use crate::guarantee::Guarantee;
 use crate::noise::LabError;
-use crate::number::real;
 use crate::world::records::{self, Map, People};
 
 /// The name of the naive release.
@@ -173,7 +173,7 @@ impl Pool<'_> {
         game.unprotected(EXACT, reached(&exact(&coins), 0.0)?, self.at_least);
         game.control("exact counts of an unrelated round", reached(&exact(&unrelated), 0.0)?);
         let (tables, guarantee) = self.layout.publish(program, MOST, &members(&coins))?;
-        let variance = real(self.layout.bound()) / (2.0 * MOST);
+        let variance = float(self.layout.bound()) / (2.0 * MOST);
         game.protected("the program, at ρ 0.5", reached(&tables, variance)?, guarantee);
         Ok(game)
     }

@@ -8,13 +8,15 @@ use std::path::Path;
 
 use privacy::Rho;
 use serde_json::Value;
+use support::float;
 
 use super::Instance;
 use super::policy::parse;
 use super::wire::AGREEMENT;
 use crate::guarantee::Guarantee;
 use crate::noise::LabError;
-use crate::number::{self, real, whole};
+use crate::number;
+use crate::number::whole;
 use crate::world::records::{self, AGES, MONTHS, Map, Month, People};
 
 /// The highest cap of a month that a policy may have.
@@ -64,7 +66,7 @@ pub(crate) struct Cell {
 impl Terms {
     /// The highest cap, shared by so many questions.
     pub fn of_questions(questions: usize) -> Self {
-        Self { cap: MOST, reserve: MOST, price: (1e6 * MOST / real(questions)).floor() / 1e6 }
+        Self { cap: MOST, reserve: MOST, price: (1e6 * MOST / float(questions)).floor() / 1e6 }
     }
 }
 
@@ -218,7 +220,7 @@ impl Cell {
 
 /// How many people a cell needs to pass its threshold nearly always: the floor, 7.5 σ to the threshold, and 4 σ more.
 pub(crate) fn crowd(cells: usize, price: f64) -> u32 {
-    let sigma = (real(cells) / (2.0 * price)).sqrt();
+    let sigma = (float(cells) / (2.0 * price)).sqrt();
     u32::try_from(52 + whole(11.5 * sigma)).unwrap_or(u32::MAX)
 }
 

@@ -3,8 +3,9 @@
 use std::collections::BTreeMap;
 
 use fastrand::Rng;
+use support::float;
 
-use crate::number::{real, whole};
+use crate::number::whole;
 
 /// How many attributes somebody has.
 pub(crate) const TRAITS: usize = 7;
@@ -49,7 +50,7 @@ fn somebody(rng: &mut Rng) -> Person {
     // The more often of two draws the less: small numbers are frequent.
     let mut few = |most: usize| {
         let (one, other) = (rng.f64(), rng.f64());
-        whole(one * other * real(most))
+        whole(one * other * float(most))
     };
     let (education, occupation, origin) = (few(16), few(14), few(5));
     let age = 17 + rng.usize(..30) + rng.usize(..30);

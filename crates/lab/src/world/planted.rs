@@ -5,9 +5,9 @@
 
 use fastrand::Rng;
 use reference::{AgeBand, Site, SiteList};
+use support::float;
 
 use crate::curve::{Curve, Guess};
-use crate::number::real;
 
 /// The month of all records.
 pub(crate) const PERIOD: &str = "2026-10";
@@ -190,8 +190,8 @@ impl Town {
         for group in self.groups.iter().filter(|it| it.age == 0) {
             let (at, name) = (group.district, district(group.district));
             let (row, column, area) = (at % DISTRICTS, at / DISTRICTS, area(at));
-            let latitude = 52.0 + 0.1 * real(row);
-            let longitude = -1.0 - 0.2 * real(column) - 0.01 * real(group.sector);
+            let latitude = 52.0 + 0.1 * float(row);
+            let longitude = -1.0 - 0.2 * float(column) - 0.01 * float(group.sector);
             let place = format!("{latitude:.1},{longitude:.2}");
             if group.sector == 0 && row == 0 {
                 zones += &format!("{area},area,,region,,,,\n");

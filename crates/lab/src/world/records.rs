@@ -4,9 +4,9 @@
 //! all rounds. Masts stand far away, in the area ZY.
 
 use reference::{AgeBand, SiteList};
+use support::float;
 
 use super::planted::{BORN, MORNING_MS, PERIOD};
-use crate::number::real;
 
 /// A month, with the number of days from its first to that of [`PERIOD`].
 #[derive(Clone, Copy)]
@@ -85,7 +85,7 @@ impl People {
 impl Map {
     /// Up to 99 districts with a mast each, 16 km apart: the model of stays lets no two of them serve one place.
     pub fn grid(places: usize) -> Self {
-        let at = |place: usize| [place % 8, place / 8].map(|it| 16.0 * real(it));
+        let at = |place: usize| [place % 8, place / 8].map(|it| 16.0 * float(it));
         let sector = |district| Sector { district, at: at(district), residents: None };
         Self { sectors: (0..places).map(sector).collect(), masts: (0..places).map(at).collect() }
     }
@@ -145,7 +145,7 @@ impl Map {
             zones += &format!("{district} {number},sector,,{district},{lad},{},\n", degrees(at));
         };
         for sector in 0..homes.div_ceil(AGES) {
-            let at = [real(sector % SECTORS), -100.0 - real(sector / SECTORS)];
+            let at = [float(sector % SECTORS), -100.0 - float(sector / SECTORS)];
             add(&district(sector * AGES), sector % SECTORS, at);
         }
         let mut census = String::new();

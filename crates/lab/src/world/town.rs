@@ -3,8 +3,9 @@
 //! Each has a home, most have work, all have a few places where they go; days are alike and never the same.
 
 use fastrand::Rng;
+use support::float;
 
-use crate::number::{real, whole};
+use crate::number::whole;
 
 /// A town of `width` × `height` places.
 #[derive(Clone, Copy, Debug)]
@@ -36,8 +37,8 @@ impl Town {
 
     /// The distance between two places, in places.
     pub fn distance(self, one: usize, other: usize) -> f64 {
-        let across = real((one % self.width).abs_diff(other % self.width));
-        let down = real((one / self.width).abs_diff(other / self.width));
+        let across = float((one % self.width).abs_diff(other % self.width));
+        let down = float((one / self.width).abs_diff(other / self.width));
         across.hypot(down)
     }
 
@@ -54,7 +55,7 @@ impl Town {
     fn habits(self, rng: &mut Rng) -> Habits {
         let home = self.near(rng.usize(..self.places()), 1.0, rng);
         let employed = rng.f64() < 0.65;
-        let reach = 0.25 * real(self.width.max(self.height));
+        let reach = 0.25 * float(self.width.max(self.height));
         Habits {
             home,
             work: employed.then(|| self.near(home, reach, rng)),
@@ -70,7 +71,7 @@ impl Town {
         let mut moved = |at: usize, size: usize| {
             // The sum of three is near enough to a bell.
             let away = (rng.f64() + rng.f64() + rng.f64() - 1.5) * 2.0 * reach;
-            whole(real(at) + 0.5 + away).min(size - 1)
+            whole(float(at) + 0.5 + away).min(size - 1)
         };
         let across = moved(from % self.width, self.width);
         moved(from / self.width, self.height) * self.width + across

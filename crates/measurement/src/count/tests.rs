@@ -182,7 +182,7 @@ fn count(plan: &PrivatePlan, people: &[Someone], threads: usize) -> Vec<Vec<u32>
     let folder = TempDir::new().unwrap();
     let snapshot = snapshot(folder.path(), people);
     let key = BoundingKey::from_bytes(KEY);
-    super::bound_and_count(plan, &snapshot, key, (threads, None)).unwrap().into_people()
+    crate::count::bound_and_count(plan, &snapshot, key, (threads, None)).unwrap().into_people()
 }
 
 /// Counts label by label: a set of people for every cell, as a reader would do it by hand.
@@ -404,7 +404,8 @@ fn who_objected_is_in_no_count() {
     snapshot.excluded = vec![3, 77, 499];
     let plan = plan(View::Subscriber, &[], 1, &[&[]]);
     let key = BoundingKey::from_bytes(KEY);
-    let counts = super::bound_and_count(&plan, &snapshot, key, (2, None)).unwrap().into_people();
+    let counts =
+        crate::count::bound_and_count(&plan, &snapshot, key, (2, None)).unwrap().into_people();
     assert_eq!(counts[0], [497]);
 }
 
@@ -423,7 +424,7 @@ fn rows_that_are_not_sorted_are_a_fault() {
     snapshot.visit = vec![(DAYS[0], path)];
     let plan = plan(View::Visit, &[Dimension::Site], 1, &[&[]]);
     let key = BoundingKey::from_bytes(KEY);
-    let counted = super::bound_and_count(&plan, &snapshot, key, (1, None));
+    let counted = crate::count::bound_and_count(&plan, &snapshot, key, (1, None));
     assert_eq!(counted.err().map(|it| it.code().as_str()), Some("F04"));
 }
 
@@ -434,7 +435,12 @@ fn a_count_that_takes_too_long_stops() {
     let (plan, key) =
         (plan(View::Visit, &[Dimension::Site], 1, &[&[]]), BoundingKey::from_bytes(KEY));
     let within = |seconds| {
-        super::bound_and_count(&plan, &snapshot, key, (1, Some(Duration::from_secs(seconds))))
+        crate::count::bound_and_count(
+            &plan,
+            &snapshot,
+            key,
+            (1, Some(Duration::from_secs(seconds))),
+        )
     };
     assert_eq!(within(0).err().map(|it| it.code()), Some(STOPPED));
     assert!(within(3_600).is_ok());

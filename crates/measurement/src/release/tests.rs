@@ -361,8 +361,8 @@ fn each_group_is_rescaled_by_its_own_loss() {
     let drawn = mechanisms(&plan).unwrap().into_iter().zip(&counts);
     let mut tables: Vec<Table> =
         drawn.map(|it| draw(it.0, it.1, &mut entropy).unwrap().0).collect();
-    rescale::draw(&plan, &mut tables, &counts, &quality, &mut entropy).unwrap();
-    figures::add(&plan, &mut tables, &mut []).unwrap();
+    draws::rescale::draw(&plan, &mut tables, &counts, &quality, &mut entropy).unwrap();
+    consistency::figures::add(&plan, &mut tables, &mut []).unwrap();
     for (gender, truth) in [(0, 1_200), (1, 2_400)] {
         let own = tables[3].cells.iter().zip(&tables[3].figures).filter(|it| it.0.0 % 2 == gender);
         let people: Vec<u64> = own.map(|it| it.1.people).collect();

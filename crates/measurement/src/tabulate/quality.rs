@@ -7,6 +7,7 @@ use reference::AgeBand;
 
 use crate::release::{Quality, Released};
 use planning::plan::Family;
+use support::float;
 
 /// The records of a release, one for each family whose quality the plan measures.
 #[must_use]
@@ -84,7 +85,7 @@ fn bin_of(bin: &HistogramBin) -> CellsBin {
 
 /// A summary of the rescaling factors of the published cells; none without any.
 fn dilution_of(factors: &[Stretch]) -> Option<RescalingFactor> {
-    let cells = f64::from(u32::try_from(factors.len()).ok()?);
+    let cells = float(factors.len());
     let mean = |of: fn(&Stretch) -> f64| rounded(factors.iter().map(of).sum::<f64>() / cells);
     let each = || factors.iter().map(|it| rounded(it.factor));
     let range = Some([each().reduce(f64::min)?, each().reduce(f64::max)?]);

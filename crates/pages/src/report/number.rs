@@ -3,15 +3,7 @@
 /// `12345` as `12,345`.
 #[must_use]
 pub fn thousands(value: i64) -> String {
-    let digits = value.unsigned_abs().to_string();
-    let mut text = String::from(if value < 0 { "−" } else { "" });
-    for (at, digit) in digits.chars().enumerate() {
-        if at > 0 && (digits.len() - at).is_multiple_of(3) {
-            text.push(',');
-        }
-        text.push(digit);
-    }
-    text
+    support::thousands(value)
 }
 
 /// A number with as many digits as suit the value `of`, to which it belongs.

@@ -11,6 +11,7 @@ use publication::dimension::{Dimension, GENDERS_PLUS};
 use reference::{AgeBand, Gender, Geography, Level, Pyramid};
 
 use crate::plan::{Family, Marginal, Mechanism, PrivatePlan};
+use support::float;
 use vault::population::Population;
 
 /// What a forecast is based on.
@@ -170,11 +171,6 @@ pub fn chance(gate: &Gate, people: f64) -> f64 {
 fn mean(values: impl Iterator<Item = f64>) -> Option<f64> {
     let (count, sum) = values.fold((0_u32, 0.0), |(count, sum), it| (count + 1, sum + it));
     (count > 0).then(|| sum / f64::from(count))
-}
-
-#[expect(clippy::cast_precision_loss, clippy::as_conversions, reason = "people, far below 2^53")]
-const fn float(people: i64) -> f64 {
-    people as f64
 }
 
 #[cfg(test)]

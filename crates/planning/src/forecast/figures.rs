@@ -6,6 +6,7 @@ use super::census::Expected;
 use publication::dimension::{Codes, Dimension};
 use publication::{Measure, Publication, View};
 use reference::Level;
+use support::float;
 use vault::Snapshot;
 use vault::population::Population;
 
@@ -13,7 +14,6 @@ use super::habits::VISITS_A_DAY;
 use super::homes::Homes;
 use super::model::Model;
 use super::published::PublishedTable;
-use super::sample::float;
 
 /// What the caller may know of a month.
 pub struct Sources<'month> {

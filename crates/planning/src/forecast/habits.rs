@@ -3,8 +3,7 @@
 use publication::View;
 use publication::amounts::{PersonTotal, Ranges};
 use publication::dimension::Dimension;
-
-use super::sample::float;
+use support::float;
 
 /// What people do on a day: stays in their own district, outings, hours in which their phone is seen, and visits of sites.
 pub const STAYS_AT_HOME: f64 = 1.5;

@@ -10,12 +10,12 @@ use publication::amounts::{LENGTH, Ranges};
 use publication::dimension::{Codes, DAY_TYPES, Dimension, Role, UNKNOWN};
 use publication::{Filter, View};
 use reference::Level;
+use support::float;
 use vault::Snapshot;
 
 use super::cell::{Cell, Leg};
 use super::habits::{self, HOURS_SEEN, STAYS_AT_HOME, Share, reach};
 use super::homes::{Homes, Place};
-use super::sample::float;
 
 /// Some bins of one dimension.
 #[derive(Clone)]

@@ -9,11 +9,11 @@ use std::collections::BTreeMap;
 use publication::dimension::Dimension;
 use publication::pools::Pools;
 use publication::{ALL, Publication, View};
+use support::float;
 
 use super::cell::visitors_each;
 use super::habits::{WORKING, nearness};
 use super::published::hidden_at_most;
-use super::sample::float;
 
 /// The forecasts of one table.
 pub struct Pairs<'own> {

@@ -5,8 +5,7 @@ use std::collections::HashMap;
 use error::Result;
 use publication::dimension::Dimension;
 use publication::{Manifest, MarginalRecord, Publication, View};
-
-use super::sample::float;
+use support::float;
 
 /// One table of a release.
 pub struct PublishedTable {

@@ -16,7 +16,3 @@ pub fn combinations(lengths: &[usize], most: usize) -> impl Iterator<Item = (usi
         Some((number, positions))
     })
 }
-
-pub fn float(number: impl TryInto<u32>) -> f64 {
-    number.try_into().unwrap_or(u32::MAX).into()
-}

@@ -6,12 +6,13 @@ use crate::plan::{Family, Marginal, PrivatePlan};
 use publication::amounts::{filters_of_rows, total_of};
 use publication::dimension::Dimension;
 use publication::{Cohort, Filter, JointFilter, View};
+use support::float;
 
 use super::correction::Correction;
 use super::figures::{self, PublicFigures};
 use super::habits::{self, Share};
 use super::model::{Model, Part, Scope};
-use super::sample::{combinations, float};
+use super::sample::combinations;
 
 /// The most cells of a table that are looked at.
 const CELLS_MAX: usize = 3_000;

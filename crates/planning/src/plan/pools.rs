@@ -8,6 +8,7 @@ use error::{Code, Error, Result};
 use privacy::Rho;
 use publication::View;
 use publication::pools::Pools;
+use support::float;
 
 use super::{Family, Marginal, PrivatePlan, Subtraction};
 
@@ -124,7 +125,7 @@ impl PrivatePlan {
 
     /// Refuses a plan in which a pooled table and another could be subtracted with little noise.
     pub(crate) fn check_pools(&self) -> Result<()> {
-        let least = u32::try_from(self.variance_beside_pools()).map_or(f64::INFINITY, f64::from);
+        let least = float(self.variance_beside_pools());
         for (family, table) in self.beside_pools() {
             let variance = match &table.weights {
                 // L is measured later, and only this limit holds whatever it is.

@@ -1,4 +1,4 @@
-//! The combinations of bins, groups of bins and cohorts of a question. Proof: ../../../measurement/src/count/tally.md.
+//! The combinations of bins, groups of bins and cohorts of a question. Proof: ../../../measurement/src/count/bounding/tally.md.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;

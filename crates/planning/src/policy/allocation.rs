@@ -9,8 +9,8 @@
 
 mod demand;
 mod known;
-mod market;
 mod offers;
+mod optimiser;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -21,13 +21,13 @@ use publication::Period;
 use publication::dimension::Dimension;
 
 use super::clip::weighing;
-use super::margins::float;
 use super::shared_codes::shared_codes;
 use super::{MONTHS, Policy, ProductPolicy};
 use crate::plan::{Family, Subtraction, adds_up_with};
 use demand::Setting;
 pub use known::{Known, Shown, Size};
-use market::{Market, rounded, set_series, tables};
+use optimiser::{Optimiser, rounded, set_series, tables};
+use support::float;
 
 /// One part in twenty is not allocated: it pays for a correction, an interrupted run, or a product whose data arrives.
 const SPARE_PARTS: u64 = 20;
@@ -160,29 +160,29 @@ impl Policy {
         for own in &mut products {
             own.families = own.possible_families(&setting, self.rules.subtraction);
         }
-        let mut market = Market::new(facts, setting, self.floor, pool.rho);
+        let mut optimiser = Optimiser::new(facts, setting, self.floor, pool.rho);
         for own in &products {
-            market.value(own);
+            optimiser.value(own);
         }
         let claims = products.iter().filter(|it| takes_part(it)).filter_map(|it| it.claim.as_ref());
         let importance_of_all: f64 = claims.map(|it| it.importance.get()).sum();
         let (rate, level) = loop {
             let taking: Vec<&ProductPolicy> =
                 products.iter().map(|it| &**it).filter(|it| takes_part(it)).collect();
-            let (rate, level) = market.clear(&taking);
+            let (rate, level) = optimiser.clear(&taking);
             let mut is_settled = true;
             for own in &mut products {
-                if let Some(families) = market
+                if let Some(families) = optimiser
                     .with_coarser_tables(own, (rate, level))
-                    .or_else(|| market.with_fewer_tables(own, (rate, level), known.is_some()))
+                    .or_else(|| optimiser.with_fewer_tables(own, (rate, level), known.is_some()))
                 {
                     (own.families, is_settled) = (families, false);
-                    market.value(own);
+                    optimiser.value(own);
                 }
             }
             if is_settled {
                 for own in &products {
-                    is_settled &= !market.support(own, importance_of_all, (rate, level));
+                    is_settled &= !optimiser.support(own, importance_of_all, (rate, level));
                 }
             }
             if is_settled {
@@ -194,7 +194,7 @@ impl Policy {
             pool.delta.atto() / gates.max(products.iter().map(|it| it.gates()).max().unwrap_or(1)),
         );
         for own in products {
-            market.price(own, (rate, level));
+            optimiser.price(own, (rate, level));
             own.set_deltas(each);
             own.weighings = own.families.iter().map(weighing).collect();
             for quality in own.families.iter_mut().filter_map(|it| it.quality.as_mut()) {

@@ -4,6 +4,7 @@ use std::fs;
 use std::path::Path;
 
 use error::{Code, Error, Result, io_error};
+use support::replace_file;
 use toml_edit::{DocumentMut, value};
 
 use super::{Importance, Policy, PolicyText};
@@ -32,9 +33,7 @@ impl Draft {
 
 /// Replaces a file at once.
 pub(super) fn replace(path: &Path, text: &str) -> Result<()> {
-    let draft = path.with_extension("new");
-    let written = fs::write(&draft, text).and_then(|()| fs::rename(&draft, path));
-    written.map_err(|cause| io_error("write", path, &cause))
+    replace_file(path, text).map_err(|cause| io_error("write", path, &cause))
 }
 
 fn parsed(text: &str, path: &Path) -> Result<DocumentMut> {

@@ -21,13 +21,13 @@ use error::{Error, Result, choices, io_error};
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Wishes {
-    want: Vec<Wish>,
+    want: Vec<AccuracyTarget>,
 }
 
 /// What is wanted of one table.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Wish {
+pub struct AccuracyTarget {
     /// The table, as `product.table`.
     pub table: String,
     /// Half of the 95 % interval of a cell, in people.
@@ -43,7 +43,7 @@ pub struct Wish {
 #[derive(Clone, Debug)]
 pub struct Fitted {
     /// The wish.
-    pub wish: Wish,
+    pub wish: AccuracyTarget,
     /// The ρ of its table now.
     pub before: Rho,
     /// The least that meets it; `None` where no ρ within the caps does.
@@ -68,7 +68,7 @@ impl Fitted {
     }
 }
 
-impl Wish {
+impl AccuracyTarget {
     fn names(&self) -> (&str, &str) {
         self.table.split_once('.').unwrap_or(("", &self.table))
     }
@@ -89,7 +89,7 @@ impl Policy {
     /// other tables leave nothing.
     pub fn fit(&self, path: &Path, lines: Lines<'_>) -> Result<Vec<Fitted>> {
         let wishes = self.wishes(path)?;
-        let line = |wish: &Wish, nano: u64| -> Result<Line> {
+        let line = |wish: &AccuracyTarget, nano: u64| -> Result<Line> {
             let (product, table) = wish.names();
             let all = lines(&self.priced([(wish, nano)]), self.product(product)?.product.name)?;
             let own = all.into_iter().find(|it| it.name == table);
@@ -168,7 +168,7 @@ impl Policy {
         files.iter().try_for_each(|(path, text)| super::choice::replace(path, text))
     }
 
-    fn wishes(&self, path: &Path) -> Result<Vec<Wish>> {
+    fn wishes(&self, path: &Path) -> Result<Vec<AccuracyTarget>> {
         const ALLOWED: &str = "[[want]] once for each table, with table = \"product.table\", within = people or share = 0.01 to 1, and a weight";
         let text = fs::read_to_string(path).map_err(|cause| io_error("read", path, &cause))?;
         let wishes = file::parse::<Wishes>(path, &text);
@@ -207,14 +207,17 @@ impl Policy {
         Ok(wishes)
     }
 
-    fn table(&self, wish: &Wish) -> Option<&Marginal> {
+    fn table(&self, wish: &AccuracyTarget) -> Option<&Marginal> {
         let (product, table) = wish.names();
         let families = self.product(product).ok()?.families.iter();
         families.flat_map(|it| &it.marginals).find(|it| it.name == table)
     }
 
     /// The policy with these prices of tables, in billionths.
-    fn priced<'wish>(&self, prices: impl IntoIterator<Item = (&'wish Wish, u64)>) -> Self {
+    fn priced<'wish>(
+        &self,
+        prices: impl IntoIterator<Item = (&'wish AccuracyTarget, u64)>,
+    ) -> Self {
         let mut policy = self.clone();
         for (wish, nano) in prices {
             let (product, table) = wish.names();

@@ -1,13 +1,12 @@
 //! A plan line by line: what each table costs, how exact it is, and how much of it will show.
 
-use std::fmt::Write;
-
 use privacy::Budget;
 use publication::Publication;
 
 use crate::forecast::census::{self, Expected, Forecast};
 use crate::plan::{Family, Mechanism, PrivatePlan, coarse_totals};
 use error::Result;
+use pages::terminal::Table;
 
 /// One measured table, or the remainders of one.
 #[derive(Clone, Debug)]
@@ -144,42 +143,32 @@ fn quality(family: &Family) -> Option<Line> {
 /// The lines as a table for people.
 #[must_use]
 pub fn figures(lines: &[Line]) -> String {
-    let told = lines.iter().any(|it| it.forecast.is_some());
-    let mut text = format!(
-        "  {:<44} {:>8} {:>3} {:>9} {:>8} {:>8} {:>8} {:>10}{}\n",
-        "table",
-        "cells",
-        "L",
-        "rho",
-        "delta",
-        "sigma",
-        "95% +-",
-        "shown from",
-        if told { "  will show" } else { "" }
-    );
+    let has_forecast = lines.iter().any(|line| line.forecast.is_some());
+    let will_show = if has_forecast { "will show" } else { "" };
+    let headings =
+        ["table", "cells", "L", "rho", "delta", "sigma", "95% +-", "shown from", will_show];
+    let mut table = Table::new(headings, 1..9).indented();
     let whole = |number: Option<f64>| number.map_or("-".to_owned(), |it| format!("{it:.0}"));
-    for it in lines {
-        let _ = writeln!(
-            text,
-            "  {:<44} {:>8} {:>3} {:>9} {:>8} {:>8} {:>8} {:>10}{}",
-            it.name,
-            it.cells,
-            it.limit().map_or("-".to_owned(), |it| it.to_string()),
-            it.cost.rho.to_string(),
-            it.cost.delta.to_string(),
-            it.sigma().map_or("-".to_owned(), |it| format!("{it:.1}")),
-            match (whole(it.half_width()), whole(it.half_width_most())) {
+    for line in lines {
+        table.row([
+            line.name.clone(),
+            line.cells.to_string(),
+            line.limit().map_or("-".to_owned(), |it| it.to_string()),
+            line.cost.rho.to_string(),
+            line.cost.delta.to_string(),
+            line.sigma().map_or("-".to_owned(), |it| format!("{it:.1}")),
+            match (whole(line.half_width()), whole(line.half_width_most())) {
                 (least, most) if least == most => least,
                 (least, most) if most == "-" => format!("{least}+"),
                 (least, most) => format!("{least}-{most}"),
             },
-            it.threshold().map_or("-".to_owned(), |it| it.to_string()),
-            match &it.forecast {
-                Some(forecast) => format!("{:>9.1} %", 100.0 * forecast.shown),
-                None if told && it.mechanism.is_some() => "    unknown".to_owned(),
+            line.threshold().map_or("-".to_owned(), |it| it.to_string()),
+            match &line.forecast {
+                Some(forecast) => format!("{:.1} %", 100.0 * forecast.shown),
+                None if has_forecast && line.mechanism.is_some() => "unknown".to_owned(),
                 None => String::new(),
-            }
-        );
+            },
+        ]);
     }
-    text
+    table.to_string()
 }

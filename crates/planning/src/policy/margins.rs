@@ -62,12 +62,6 @@ pub(super) const fn whole(people: f64) -> u32 {
     people.round() as u32
 }
 
-/// A count as a floating-point number.
-#[expect(clippy::as_conversions, clippy::cast_precision_loss, reason = "for forecasts")]
-pub(super) fn float(count: impl TryInto<i64>) -> f64 {
-    count.try_into().unwrap_or(i64::MAX) as f64
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

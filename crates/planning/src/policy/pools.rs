@@ -17,9 +17,9 @@ use std::sync::Arc;
 use publication::Publication;
 use publication::pools::{Bearing, PlacePools, Pool, Pools, ReleasePools};
 use reference::{Geography, Level};
+use support::float;
 
 use super::ProductPolicy;
-use super::margins::float;
 use crate::forecast::pairs::{EarlierTable, Pairs};
 use crate::plan::PrivatePlan;
 

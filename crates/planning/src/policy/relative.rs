@@ -7,8 +7,9 @@ use std::collections::BTreeMap;
 use privacy::{CellLimit, RelativeWeight};
 use publication::Publication;
 use publication::pools::{ReleasePools, is_pool};
+use support::float;
 
-use super::margins::{float, whole};
+use super::margins::whole;
 use crate::plan::{Family, Marginal, PrivatePlan};
 
 /// σ of a large cell is 1.5 % of its people: ±3 %, and somewhat more for its sums.

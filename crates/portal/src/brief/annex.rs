@@ -9,25 +9,25 @@ use publication::Manifest;
 use query::StoredCounts;
 use serde_json::{Value, json};
 
-use super::shelf::Shelf;
+use super::context::PageContext;
 
-pub fn facts(shelf: &Shelf<'_>, releases: &[&Manifest]) -> Result<Value> {
+pub fn facts(context: &PageContext<'_>, releases: &[&Manifest]) -> Result<Value> {
     let Some(first) = releases.first() else { return Ok(Value::Null) };
     let month = When::UpTo(first.period.parse()?);
     let residents = |basis: Basis| -> Result<Option<f64>> {
         let mut request = Request::new(&RESIDENTS).during(month.clone());
         request.basis = basis;
-        let answer = shelf.estimator.estimate(&request)?.filter(|answer| answer.basis == basis);
+        let answer = context.estimator.estimate(&request)?.filter(|answer| answer.basis == basis);
         Ok(answer.and_then(|answer| answer.estimates.first()?.value()).map(to_three_digits))
     };
     let is_used = |product: &str| releases.iter().any(|release| release.product == product);
-    let revisions = shelf.source.notices.iter().filter(|notice| is_used(&notice.product));
+    let revisions = context.source.notices.iter().filter(|notice| is_used(&notice.product));
     let methods = releases.iter().map(|release| release.method);
     Ok(json!({
         "customers": residents(Basis::Customers)?, "adults": residents(Basis::Adults)?,
         "weight_max": releases.iter().filter_map(|release| Some(release.weights.as_ref()?.w_max)).max(),
         "method": methods.max(),
-        "checks": StoredCounts::of(shelf.visit.portal.service.run().instance).check()?.kinds,
+        "checks": StoredCounts::of(context.page_request.portal.service.run().instance).check()?.kinds,
         "revisions": revisions.collect::<Vec<_>>(),
     }))
 }

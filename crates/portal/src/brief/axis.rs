@@ -12,8 +12,8 @@ use publication::Period;
 use publication::dimension::{DAY_TYPES, Dimension, Field};
 use reference::{Calendar, Week};
 
+use super::context::PageContext;
 use super::panel::Label;
-use super::shelf::Shelf;
 
 /// A trend reaches the same month, or week, of the year before.
 const MONTHS: usize = 13;
@@ -123,17 +123,17 @@ impl Axis {
     }
 
     /// The request for each of its labels; none for a key, by which the estimator breaks down itself.
-    pub fn slices(self, shelf: &Shelf<'_>, request: &Request) -> Vec<Slice> {
+    pub fn slices(self, context: &PageContext<'_>, request: &Request) -> Vec<Slice> {
         let during = |code: String, when| Slice { code, request: request.clone().during(when) };
         let dates = dates_of(&request.when);
         let (Some(&first), Some(&last)) = (dates.first(), dates.last()) else { return Vec::new() };
-        let week = shelf.calendar().week_of(last);
+        let week = context.calendar().week_of(last);
         match self {
             Self::Key(_) => Vec::new(),
             Self::Weekday => {
                 let start = if dates.len() == 7 { first.weekday() } else { week.first_day() };
                 let slice = |weekday: Weekday| {
-                    on_days(shelf, request, weekday.to_monday_one_offset().to_string(), |day| {
+                    on_days(context, request, weekday.to_monday_one_offset().to_string(), |day| {
                         day.weekday() == weekday
                     })
                 };
@@ -146,7 +146,7 @@ impl Axis {
                     DAY_TYPES
                 };
                 let slice = |(code, is_weekend): (&str, bool)| {
-                    on_days(shelf, request, code.to_owned(), |day| {
+                    on_days(context, request, code.to_owned(), |day| {
                         week.is_weekend(day.weekday()) == is_weekend
                     })
                 };
@@ -154,15 +154,15 @@ impl Axis {
             }
             Self::Week => {
                 let is_of_month = matches!(request.when, When::Month(_));
-                let mut days = shelf.days_alike(request.measure, Period::of(last));
+                let mut days = context.days_alike(request.measure, Period::of(last));
                 days.retain(|day| *day <= last && (is_of_month || *day >= first));
-                let starts = whole_weeks(&days, shelf.calendar()).into_iter().take(WEEKS).rev();
+                let starts = whole_weeks(&days, context.calendar()).into_iter().take(WEEKS).rev();
                 starts
                     .map(|start| during(start.to_string(), When::Days(week_from(start).collect())))
                     .collect()
             }
             Self::Month => {
-                let mut months = shelf.estimator.months(request.measure);
+                let mut months = context.estimator.months(request.measure);
                 months.retain(|month| *month <= Period::of(last));
                 months
                     .into_iter()
@@ -189,7 +189,7 @@ impl Axis {
 
 /// A request on some of its days. It is compared with the same days of the whole other period.
 fn on_days(
-    shelf: &Shelf<'_>,
+    context: &PageContext<'_>,
     request: &Request,
     code: String,
     is_wanted: impl Fn(&Date) -> bool,
@@ -198,7 +198,7 @@ fn on_days(
         let mut days: Vec<Date> = dates_of(when).into_iter().filter(&is_wanted).collect();
         // A month is its measured days.
         if let When::Month(month) = when {
-            let measured = shelf.days_alike(request.measure, *month);
+            let measured = context.days_alike(request.measure, *month);
             days.retain(|day| measured.contains(day));
         }
         (!days.is_empty()).then_some(When::Days(days))

@@ -7,7 +7,7 @@ use publication::Period;
 use reference::OwnZone;
 use serde::Serialize;
 
-use super::shelf::Shelf;
+use super::context::PageContext;
 
 #[derive(Serialize)]
 pub struct Coming {
@@ -21,34 +21,34 @@ pub struct Coming {
 
 impl Coming {
     /// None for a product that the policy no longer has.
-    pub fn of(shelf: &Shelf<'_>, product: &str) -> Option<Self> {
-        let listed = shelf.visit.portal.service.run().policy.product(product).ok()?;
+    pub fn of(context: &PageContext<'_>, product: &str) -> Option<Self> {
+        let listed = context.page_request.portal.service.run().policy.product(product).ok()?;
         let coming =
-            Self::after_newest(shelf, product, |month| listed.schedule.is_due(month.month()))?;
+            Self::after_newest(context, product, |month| listed.schedule.is_due(month.month()))?;
         Some(Self { is_daily: listed.product.is_series(), ..coming })
     }
 
     /// The first figures of a new zone. A private one is measured every month.
-    pub fn of_zone(shelf: &Shelf<'_>, zone: &OwnZone) -> Option<Self> {
+    pub fn of_zone(context: &PageContext<'_>, zone: &OwnZone) -> Option<Self> {
         if zone.partner.is_some() {
-            Self::after_newest(shelf, OWN_PRODUCT, |_| true)
+            Self::after_newest(context, OWN_PRODUCT, |_| true)
         } else {
-            Self::of(shelf, OWN_PRODUCT)
+            Self::of(context, OWN_PRODUCT)
         }
     }
 
     fn after_newest(
-        shelf: &Shelf<'_>,
+        context: &PageContext<'_>,
         product: &str,
         is_measured: impl Fn(&Period) -> bool,
     ) -> Option<Self> {
-        let released = shelf
+        let released = context
             .source
             .readable
             .releases(product)
             .into_iter()
             .filter_map(|release| release.period.parse::<Period>().ok());
-        let today = shelf.visit.today();
+        let today = context.page_request.today();
         let newest = released.max().or_else(|| Period::of(today).before().ok())?;
         let month = newest
             .first_day()
@@ -57,7 +57,7 @@ impl Coming {
             .take(12)
             .map(Period::of)
             .find(is_measured)?;
-        let nightly = &shelf.visit.portal.service.run().instance.config.run;
+        let nightly = &context.page_request.portal.service.run().instance.config.run;
         let delivery = i64::from(nightly.delivery_days);
         let loaded = month.first_day().last_of_month().saturating_add((delivery + 1).days());
         let day = loaded.max(nightly.release_day(month).ok()?);

@@ -11,9 +11,9 @@ use unicode_normalization::char::is_combining_mark;
 use super::panel::{Form, Panel};
 use crate::cells::Cell;
 use crate::map::drawing::{Drawing, HIDDEN};
+use crate::page_request::PageRequest;
 use crate::pages::resale::brand;
 use crate::visible::visible;
-use crate::visit::Visit;
 
 /// The most bytes of a file's name before its ending.
 const NAME_MAX: usize = 90;
@@ -64,21 +64,23 @@ pub struct Row {
 
 impl Document {
     /// Of a page with these values, whose figures and panels are `panels`.
-    pub fn of(visit: &Visit, page: &Value, panels: &[&Panel]) -> Result<Self> {
-        let run = visit.portal.service.run();
+    pub fn of(page_request: &PageRequest, page: &Value, panels: &[&Panel]) -> Result<Self> {
+        let run = page_request.portal.service.run();
         let frame = json!({
-            "operator": run.instance.config.name, "floor": run.policy.floor.people(), "brand": brand::of(visit).map(|brand| brand.name),
+            "operator": run.instance.config.name, "floor": run.policy.floor.people(), "brand": brand::of(page_request).map(|brand| brand.name),
         });
         let (text, mut document) =
-            (visit.language.render("document.html", &frame, page)?, Self::default());
+            (page_request.language.render("document.html", &frame, page)?, Self::default());
         for (mark, text) in text.split("<?").filter_map(|part| part.split_once("?>")) {
             document.add(mark, unescaped(text));
         }
         for (section, panel) in document.sections.iter_mut().zip(panels) {
             section.is_of_time = matches!(panel.form, Form::Lines | Form::Columns)
                 || panel.form == Form::Matrix && panel.level.is_null();
-            section.map =
-                panel.shown_map.as_ref().and_then(|map| map.drawing(&visit.portal.gazetteer));
+            section.map = panel
+                .shown_map
+                .as_ref()
+                .and_then(|map| map.drawing(&page_request.portal.gazetteer));
             for (position, row) in section.rows.iter_mut().enumerate() {
                 row.cells =
                     panel.series.iter().map(|series| series.cells[position].clone()).collect();

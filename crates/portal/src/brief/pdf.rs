@@ -4,14 +4,15 @@ mod file;
 mod logo;
 
 use error::Result;
+use support::float;
 
 pub use self::file::Font;
 use self::file::{Colour, HEIGHT, Paper, Style, WIDTH, colour};
 use super::document::{Document, Row, Section};
 use crate::map::drawing::{Drawing, FRAME};
+use crate::page_request::PageRequest;
 use crate::pages::resale::brand;
 use crate::texts::Language;
-use crate::visit::Visit;
 
 pub const MEDIA_TYPE: &str = "application/pdf";
 
@@ -46,12 +47,9 @@ struct Report {
     top: f64,
 }
 
-fn float(count: usize) -> f64 {
-    u32::try_from(count).map_or(f64::MAX, f64::from)
-}
-
-pub fn write(visit: &Visit, document: &Document) -> Result<Vec<u8>> {
-    let (brand, word) = (brand::of(visit), |section, code| visit.language.word(section, code));
+pub fn write(page_request: &PageRequest, document: &Document) -> Result<Vec<u8>> {
+    let (brand, word) =
+        (brand::of(page_request), |section, code| page_request.language.word(section, code));
     let mut report = Report { paper: Paper::new()?, top: MARGIN };
     if let Some(logo) = brand.and_then(|brand| brand.logo).as_deref().and_then(logo::decoded) {
         let height = (160.0 * float(logo.height) / float(logo.width)).min(34.0);
@@ -75,7 +73,7 @@ pub fn write(visit: &Visit, document: &Document) -> Result<Vec<u8>> {
         report.paragraph(&section.finding, BODY);
         report.paragraph(&section.scope, NOTE);
         if section.is_of_time {
-            report.chart(section, visit.language);
+            report.chart(section, page_request.language);
         }
         if let Some(map) = &section.map {
             report.map(section, map);
@@ -92,7 +90,7 @@ pub fn write(visit: &Visit, document: &Document) -> Result<Vec<u8>> {
     report.heading(&word("brief", "about"), 120.0);
     document.notes.iter().chain(&document.citations).for_each(|note| report.paragraph(note, NOTE));
     report.footer();
-    report.paper.finish(&document.title, visit.language.code)
+    report.paper.finish(&document.title, page_request.language.code)
 }
 
 impl Report {

@@ -9,8 +9,8 @@ use publication::dimension::{Dimension, dayparts};
 use reference::Level;
 
 use super::axis::Axis;
+use super::context::{PageContext, origin};
 use super::panel::{Label, Panel, Series};
-use super::shelf::{Shelf, origin};
 use super::view::{Entry, Line, View};
 use crate::cells::{Cell, PoolMembers};
 use crate::map::{self, Map};
@@ -36,15 +36,15 @@ struct Heading<'entry> {
 
 impl<'page> View<'page> {
     /// `blank` with a row for each label of the first axis, and a series for each line and label of the second.
-    pub fn panel(&self, shelf: &Shelf<'_>, blank: Panel) -> Panel {
+    pub fn panel(&self, context: &PageContext<'_>, blank: Panel) -> Panel {
         let column_axis = self.lines.first().filter(|line| line.axes.len() > 1).map(|_| 1);
-        self.pivot(shelf, blank, Pivot { column_axis, ..Pivot::default() }, &self.entries)
+        self.pivot(context, blank, Pivot { column_axis, ..Pivot::default() }, &self.entries)
     }
 
     /// `panel` with some entries. Rows and series are in the order in which these first name them.
     pub fn pivot<'view>(
         &'view self,
-        shelf: &Shelf<'_>,
+        context: &PageContext<'_>,
         mut panel: Panel,
         pivot: Pivot,
         entries: impl IntoIterator<Item = &'view Entry<'page>>,
@@ -59,7 +59,7 @@ impl<'page> View<'page> {
         panel.level = leading
             .and_then(Axis::key)
             .and_then(Dimension::level)
-            .map(|level| shelf.visit.portal.gazetteer.level(level))
+            .map(|level| context.page_request.portal.gazetteer.level(level))
             .into();
         (panel.defined_by, panel.explorer) = (first.request.measure.name, self.fields());
 
@@ -67,7 +67,7 @@ impl<'page> View<'page> {
             (HashMap::new(), HashMap::new(), HashMap::new());
         for entry in entries {
             let (line, codes) = (&self.lines[entry.line], &entry.estimate.labels);
-            let label = |axis: &usize| label_on(shelf, line.axes[*axis], &codes[*axis]);
+            let label = |axis: &usize| label_on(context, line.axes[*axis], &codes[*axis]);
             let row = Heading {
                 subject: pivot.has_subjects_in_rows.then_some(line.series.subject),
                 codes: row_axes.iter().map(|axis| codes[*axis].as_str()).collect(),
@@ -101,7 +101,8 @@ impl<'page> View<'page> {
                         .into_iter(),
                 );
                 series.at =
-                    [fixed_labels(shelf, entry.releases[0], line), line.series.at.clone()].concat();
+                    [fixed_labels(context, entry.releases[0], line), line.series.at.clone()]
+                        .concat();
                 panel.series.push(series);
                 panel.series.len() - 1
             });
@@ -151,27 +152,27 @@ impl<'page> View<'page> {
     }
 
     /// The places that are counted together as partners of one place.
-    pub fn pools_around(&self, shelf: &Shelf<'page>, place: &str) -> Result<PoolMembers> {
+    pub fn pools_around(&self, context: &PageContext<'page>, place: &str) -> Result<PoolMembers> {
         let members = |entry: &Entry<'page>| {
-            shelf.estimator.pool_members(entry.releases[0], &self.table, place)
+            context.estimator.pool_members(entry.releases[0], &self.table, place)
         };
         Ok(self.entries.first().map(members).transpose()?.unwrap_or_default())
     }
 }
 
-fn label_on(shelf: &Shelf<'_>, axis: Axis, code: &str) -> Label {
-    axis.key().map_or_else(|| Label::plain(axis.column(), code), |key| shelf.label(key, code))
+fn label_on(context: &PageContext<'_>, axis: Axis, code: &str) -> Label {
+    axis.key().map_or_else(|| Label::plain(axis.column(), code), |key| context.label(key, code))
 }
 
 /// What a line is confined to. People who are present are counted at one instant: in the middle of a part of the day, and
 /// at 13:00 for a whole day.
-fn fixed_labels(shelf: &Shelf<'_>, release: &Manifest, line: &Line) -> Vec<Label> {
+fn fixed_labels(context: &PageContext<'_>, release: &Manifest, line: &Line) -> Vec<Label> {
     let is_instant = shown::is_instant(&release.product);
     let label = |(key, code): &(Dimension, String)| match dayparts::middle(code) {
         Some(hour) if is_instant && *key == Dimension::Daypart => {
-            shelf.label(Dimension::Hour, &hour.to_string())
+            context.label(Dimension::Hour, &hour.to_string())
         }
-        _ => shelf.label(*key, code),
+        _ => context.label(*key, code),
     };
     let mut keys =
         line.at.iter().map(|(key, _)| *key).chain(line.axes.iter().filter_map(|axis| axis.key()));
@@ -180,7 +181,7 @@ fn fixed_labels(shelf: &Shelf<'_>, release: &Manifest, line: &Line) -> Vec<Label
     line.at
         .iter()
         .map(label)
-        .chain(is_at_midday.then(|| shelf.label(Dimension::Hour, "13")))
+        .chain(is_at_midday.then(|| context.label(Dimension::Hour, "13")))
         .collect()
 }
 
@@ -194,7 +195,7 @@ impl Map {
 
 impl Panel {
     /// Its first series on a map: arrows if its rows are pairs of places, and shades if they are places.
-    pub fn map(&self, shelf: &Shelf<'_>, pools: PoolMembers) -> Option<Map> {
+    pub fn map(&self, context: &PageContext<'_>, pools: PoolMembers) -> Option<Map> {
         let level_of = |label: &Label| Dimension::named(label.key)?.level();
         let (first, cells) = (self.rows.first()?, &self.series.first()?.cells);
         let level =
@@ -211,15 +212,17 @@ impl Panel {
             let field = [(Level::District, "code"), (Level::Lad, "lad")]
                 .into_iter()
                 .find(|(known, _)| *known == level);
-            return Some(map.leading_to(field.map(|(_, field)| shelf.link("/place", (field, "")))));
+            return Some(
+                map.leading_to(field.map(|(_, field)| context.link("/place", (field, "")))),
+            );
         }
         let mut centres = HashMap::new();
         let arrow = |(row, cell): (&Label, &Cell)| {
             let codes = [row.code.clone(), row.to.as_ref()?.code.clone()];
             let [from, to] = codes.clone().map(|code| {
-                *centres
-                    .entry(code)
-                    .or_insert_with_key(|code| shelf.visit.portal.gazetteer.centre(level, code))
+                *centres.entry(code).or_insert_with_key(|code| {
+                    context.page_request.portal.gazetteer.centre(level, code)
+                })
             });
             let (cell, ends) = (cell.rounded(), from.zip(to).filter(|_| codes[0] != codes[1])?);
             Some(map::Line { codes, ends, value: cell.value?, range: cell.ends() })

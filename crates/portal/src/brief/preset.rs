@@ -14,9 +14,9 @@ use publication::product::Rows;
 use serde_json::{Value, json};
 
 use super::axis::{Axis, dates_of};
+use super::context::{PageContext, Subject};
 use super::panel::{Form, Panel};
 use super::query::{Condition, Query};
-use super::shelf::{Shelf, Subject};
 use super::tables::Tables;
 use super::view::{Line, View};
 use crate::cells::Change;
@@ -67,11 +67,11 @@ impl Preset<'_> {
         }
     }
 
-    fn query(&self, shelf: &Shelf<'_>, measure: &'static Measure, axes: &[Axis]) -> Query {
+    fn query(&self, context: &PageContext<'_>, measure: &'static Measure, axes: &[Axis]) -> Query {
         let at_hour =
-            |key| Condition { key, first: shelf.time.hour.to_string(), last: String::new() };
+            |key| Condition { key, first: context.time.hour.to_string(), last: String::new() };
         Query {
-            when: shelf.when(),
+            when: context.when(),
             axes: axes.to_vec(),
             conditions: self.only.map(at_hour).into_iter().collect(),
             ..Query::new(measure)
@@ -92,7 +92,7 @@ impl<'page> Tables<'_, 'page> {
             for (position, other) in subjects.iter().enumerate().skip(position + 1) {
                 if let Some(mut line) = self.plain_line(preset, &query, other)? {
                     line.series.subject = position;
-                    view.extend(self.shelf, line)?;
+                    view.extend(self.context, line)?;
                 }
             }
             return Ok(Some(view));
@@ -111,12 +111,12 @@ impl<'page> Tables<'_, 'page> {
         for axes in preset.breakdowns(subjects) {
             let mut served = Vec::new();
             for measure in preset.measures {
-                let query = preset.query(self.shelf, measure, &axes);
+                let query = preset.query(self.context, measure, &axes);
                 served.extend(self.plain_line(preset, &query, subject)?.map(|line| (query, line)));
             }
             served.sort_by_key(|(_, line)| Reverse(dates_of(&line.request.when).pop()));
             for (query, line) in served {
-                let view = View::of(self.shelf, [line])?;
+                let view = View::of(self.context, [line])?;
                 if view.published().next().is_some() {
                     return Ok(Some((query, view)));
                 }
@@ -152,7 +152,7 @@ impl<'page> Tables<'_, 'page> {
         let Some(mut view) = self.view(preset, subjects)? else { return Ok(None) };
         let mut blank = view.blank(preset.id, preset.form);
         if preset.prefers_shares {
-            let shares = View::of(self.shelf, view.lines.iter().map(as_shares))?;
+            let shares = View::of(self.context, view.lines.iter().map(as_shares))?;
             // No published count may lose its number.
             if !shares.entries.is_empty() && shares.published().count() >= view.published().count()
             {
@@ -161,7 +161,7 @@ impl<'page> Tables<'_, 'page> {
                     if blank.words == "non_residents" { "visitor_share" } else { "composition" };
             }
         }
-        let mut panel = view.panel(self.shelf, blank);
+        let mut panel = view.panel(self.context, blank);
         panel.series.retain(|series| {
             series.part.is_none() || series.cells.iter().any(|cell| cell.status != MISSING)
         });
@@ -207,7 +207,7 @@ impl View<'_> {
     }
 }
 
-impl Shelf<'_> {
+impl PageContext<'_> {
     /// How a single figure differs from that of the month before, or why that cannot be said; null without such a month.
     pub fn change(&self, line: &Line) -> Result<Value> {
         let answer = self.estimator.estimate(&line.request.clone().against(Against::Before))?;

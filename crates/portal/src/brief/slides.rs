@@ -15,8 +15,8 @@ use self::chart_data::ChartData;
 use super::document::{Document, Row, Scale, Section};
 use crate::archive::zipped;
 use crate::map::drawing::Drawing;
+use crate::page_request::PageRequest;
 use crate::pages::resale::brand;
-use crate::visit::Visit;
 
 pub const MEDIA_TYPE: &str =
     "application/vnd.openxmlformats-officedocument.presentationml.presentation";
@@ -83,8 +83,8 @@ fn slides_of<'section>(section: &'section Section) -> Vec<Slide<'section>> {
 
 /// # Errors
 /// A fault when they cannot be written.
-pub fn write(visit: &Visit, document: &Document) -> Result<Vec<u8>> {
-    let brand = brand::of(visit).unwrap_or_default();
+pub fn write(page_request: &PageRequest, document: &Document) -> Result<Vec<u8>> {
+    let brand = brand::of(page_request).unwrap_or_default();
     let ending =
         brand.logo.as_deref().and_then(logo_media_type).and_then(|it| it.strip_prefix("image/"));
     let sections = document.sections.iter().filter(|section| section.has_content());
@@ -101,7 +101,7 @@ pub fn write(visit: &Visit, document: &Document) -> Result<Vec<u8>> {
         "slides": slides,
         "logo": ending.map(|ending| json!({ "ending": ending, "aspect_ratio": brand.logo_aspect_ratio() })),
     });
-    let text = visit.language.render("slides.html", &frame, &json!(document))?;
+    let text = page_request.language.render("slides.html", &frame, &json!(document))?;
     let parts = text.split("<?part ").filter_map(|part| part.split_once("?>"));
     let parts =
         parts.map(|(name, xml)| (name.to_owned(), format!("{DECLARATION}{xml}").into_bytes()));

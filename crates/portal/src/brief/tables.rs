@@ -13,7 +13,7 @@ use estimator::{Against, Basis, Filter, Layout, Measure, Published, Request, Whe
 use publication::dimension::{Dimension, Field};
 
 use crate::brief::query::{Condition, End, Query, family_of};
-use crate::brief::{Anchor, Axis, Label, Line, Shelf, Subject, dates_of, is_end};
+use crate::brief::{Anchor, Axis, Label, Line, PageContext, Subject, dates_of, is_end};
 use crate::subjects::{Names, SUBJECTS_MAX};
 
 /// More subjects than this are rows, and not series.
@@ -22,9 +22,9 @@ pub const SIDE_BY_SIDE: usize = 5;
 /// The most requests of one view: enough for a full list of territories on each day of the week.
 const REQUESTS_MAX: usize = 7 * SUBJECTS_MAX;
 
-pub struct Tables<'shelf, 'page> {
-    pub shelf: &'shelf Shelf<'page>,
-    pub names: &'shelf Names<'shelf, 'page>,
+pub struct Tables<'context, 'page> {
+    pub context: &'context PageContext<'page>,
+    pub names: &'context Names<'context, 'page>,
     /// By measure and period.
     known: RefCell<HashMap<String, Rc<[Layout<'page>]>>>,
 }
@@ -51,9 +51,12 @@ pub struct Lines {
     pub is_shortened: bool,
 }
 
-impl<'shelf, 'page> Tables<'shelf, 'page> {
-    pub fn new(shelf: &'shelf Shelf<'page>, names: &'shelf Names<'shelf, 'page>) -> Self {
-        Self { shelf, names, known: RefCell::default() }
+impl<'context, 'page> Tables<'context, 'page> {
+    pub fn new(
+        context: &'context PageContext<'page>,
+        names: &'context Names<'context, 'page>,
+    ) -> Self {
+        Self { context, names, known: RefCell::default() }
     }
 
     /// The tables of a measure that publish anything to this reader.
@@ -63,8 +66,8 @@ impl<'shelf, 'page> Tables<'shelf, 'page> {
             return Ok(Rc::clone(layouts));
         }
         let mut layouts = Vec::new();
-        for layout in self.shelf.estimator.layouts(measure, when, Basis::Adults)? {
-            layouts.extend(self.shelf.estimator.publishes(&layout)?.then_some(layout));
+        for layout in self.context.estimator.layouts(measure, when, Basis::Adults)? {
+            layouts.extend(self.context.estimator.publishes(&layout)?.then_some(layout));
         }
         Ok(Rc::clone(self.known.borrow_mut().entry(name).or_insert(layouts.into())))
     }
@@ -113,7 +116,7 @@ impl<'shelf, 'page> Tables<'shelf, 'page> {
                         request: line.request.clone().only(filter.key, [code]),
                         ..line.clone()
                     };
-                    member.series.about = Some(self.shelf.label(filter.key, code));
+                    member.series.about = Some(self.context.label(filter.key, code));
                     found.served.push(member);
                     subjects.push(Filter::new(filter.key, [code]));
                 }
@@ -126,7 +129,7 @@ impl<'shelf, 'page> Tables<'shelf, 'page> {
             .line
             .axes
             .iter()
-            .map(|axis| axis.slices(self.shelf, &lead.line.request).len().max(1));
+            .map(|axis| axis.slices(self.context, &lead.line.request).len().max(1));
         let most = REQUESTS_MAX / slices.product::<usize>();
         found.is_shortened = found.served.len() > most;
         found.served.truncate(most);
@@ -251,7 +254,7 @@ impl<'shelf, 'page> Tables<'shelf, 'page> {
 
         let mut by_keys = line.request.clone();
         by_keys.by = line.axes.iter().flat_map(|axis| axis.needs()).collect();
-        let is_served = line.axes.len() <= 2 && self.shelf.estimator.has_divisors(&by_keys)?;
+        let is_served = line.axes.len() <= 2 && self.context.estimator.has_divisors(&by_keys)?;
         Ok(is_served.then(|| Served { layout: layout.clone(), line, subject, assumed }))
     }
 
@@ -264,7 +267,7 @@ impl<'shelf, 'page> Tables<'shelf, 'page> {
                 || key == Dimension::Day && is_one_day;
             // Zones overlap, and their sum over all is of nothing.
             let is_whole = !key.is_zone()
-                && (key.level().is_none() || self.shelf.source.readable.sees_all_places());
+                && (key.level().is_none() || self.context.source.readable.sees_all_places());
             if is_named || line.request.measure.adds_over(key) && is_whole {
                 continue;
             }
@@ -279,7 +282,7 @@ impl<'shelf, 'page> Tables<'shelf, 'page> {
                 .into_iter()
                 .find(|usual| labels.contains(usual));
             let label = self
-                .shelf
+                .context
                 .time
                 .value(key, &labels)
                 .or(usual)

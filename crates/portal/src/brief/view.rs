@@ -10,8 +10,8 @@ use publication::Manifest;
 use publication::dimension::Dimension;
 
 use super::axis::Axis;
+use super::context::PageContext;
 use super::panel::{Label, Series};
-use super::shelf::Shelf;
 
 /// What an entry takes, with the cell and the row that a panel makes of it.
 const ENTRY_BYTES: usize = 2_000;
@@ -111,34 +111,34 @@ impl Line {
 
 impl<'page> View<'page> {
     /// Asks the estimator for all lines.
-    pub fn of(shelf: &Shelf<'page>, lines: impl IntoIterator<Item = Line>) -> Result<Self> {
+    pub fn of(context: &PageContext<'page>, lines: impl IntoIterator<Item = Line>) -> Result<Self> {
         let mut view = Self::default();
         for line in lines {
-            view.push(shelf, line)?;
+            view.push(context, line)?;
         }
         Ok(view)
     }
 
     /// Adds a line, unless it has no row at all.
-    pub fn extend(&mut self, shelf: &Shelf<'page>, line: Line) -> Result<()> {
+    pub fn extend(&mut self, context: &PageContext<'page>, line: Line) -> Result<()> {
         let before = self.entries.len();
-        self.push(shelf, line)?;
+        self.push(context, line)?;
         if self.entries.len() == before {
             self.lines.pop();
         }
         Ok(())
     }
 
-    fn push(&mut self, shelf: &Shelf<'page>, line: Line) -> Result<()> {
+    fn push(&mut self, context: &PageContext<'page>, line: Line) -> Result<()> {
         let first = self.entries.len();
         // Weeks and months are cut first, so that days of the week are cut from each.
         let mut derived: Vec<usize> =
             (0..line.axes.len()).filter(|axis| line.axes[*axis].key().is_none()).collect();
         derived.sort_by_key(|axis| !line.axes[*axis].is_of_periods());
         let mut codes = vec![String::new(); line.axes.len()];
-        self.add(shelf, &line, line.request.clone(), &derived, &mut codes)?;
+        self.add(context, &line, line.request.clone(), &derived, &mut codes)?;
         if line.axes.contains(&Axis::Month) {
-            self.leave_out_unlike_months(shelf, &line.request, first);
+            self.leave_out_unlike_months(context, &line.request, first);
         }
         self.lines.push(line);
         Ok(())
@@ -147,27 +147,28 @@ impl<'page> View<'page> {
     /// Adds the entries of a request, which is still to be cut along the axes at the positions `derived`.
     fn add(
         &mut self,
-        shelf: &Shelf<'page>,
+        context: &PageContext<'page>,
         line: &Line,
         request: Request,
         derived: &[usize],
         codes: &mut [String],
     ) -> Result<()> {
         if let [position, rest @ ..] = derived {
-            for slice in line.axes[*position].slices(shelf, &request) {
+            for slice in line.axes[*position].slices(context, &request) {
                 codes[*position] = slice.code;
-                self.add(shelf, line, slice.request, rest, codes)?;
+                self.add(context, line, slice.request, rest, codes)?;
             }
             return Ok(());
         }
         let Some(request) = line.broken_down(request) else { return Ok(()) };
-        let Some(answer) = shelf.estimator.estimate(&request)? else { return Ok(()) };
-        self.memory
-            .extend(shelf.visit.reserve(answer.estimates.len() * ENTRY_BYTES)?.map(Arc::new));
+        let Some(answer) = context.estimator.estimate(&request)? else { return Ok(()) };
+        self.memory.extend(
+            context.page_request.reserve(answer.estimates.len() * ENTRY_BYTES)?.map(Arc::new),
+        );
         let of_indexes = Some(request.clone().in_form(Form::Index))
             .filter(|indexes| line.has_indexes && indexes.check().is_ok());
         let indexes =
-            of_indexes.map(|request| shelf.estimator.estimate(&request)).transpose()?.flatten();
+            of_indexes.map(|request| context.estimator.estimate(&request)).transpose()?.flatten();
         let mut indexes: HashMap<Vec<String>, Estimate> = indexes
             .into_iter()
             .flat_map(|indexes| indexes.estimates)
@@ -220,13 +221,18 @@ impl<'page> View<'page> {
     }
 
     /// Months that were measured differently are never put side by side. The entries from `first` on are of one line.
-    fn leave_out_unlike_months(&mut self, shelf: &Shelf<'_>, request: &Request, first: usize) {
+    fn leave_out_unlike_months(
+        &mut self,
+        context: &PageContext<'_>,
+        request: &Request,
+        first: usize,
+    ) {
         let of_line = self.entries.split_off(first);
         let Some(newest) = of_line.last().map(|entry| entry.releases[0]) else { return };
         for entry in of_line {
             let release = entry.releases[0];
             if Break::between(newest, release, request.basis).is_none()
-                && shelf.estimator.have_like_calendars(request, newest, release)
+                && context.estimator.have_like_calendars(request, newest, release)
             {
                 self.entries.push(entry);
             } else if !self.unlike_months.contains(&release.period) {

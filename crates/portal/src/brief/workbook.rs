@@ -10,18 +10,22 @@ use serde_json::Value;
 
 use super::document::Document;
 use super::panel::Panel;
+use crate::page_request::PageRequest;
 use crate::pages::resale::brand;
-use crate::visit::Visit;
 
 /// The workbook of a document, whose sections are these charts.
 ///
 /// # Errors
 /// A fault when it cannot be written.
-pub fn write(visit: &Visit, document: &Document, charts: &[&Panel]) -> Result<Vec<u8>> {
-    let word = |key: &str| visit.language.word("workbook", key);
+pub fn write(
+    page_request: &PageRequest,
+    document: &Document,
+    charts: &[&Panel],
+) -> Result<Vec<u8>> {
+    let word = |key: &str| page_request.language.word("workbook", key);
     let mut book = BriefWorkbook::default();
     book.title.clone_from(&document.title);
-    (book.brand, book.created) = (brand::of(visit), visit.now());
+    (book.brand, book.created) = (brand::of(page_request), page_request.now());
     let parts = [
         ("basis", &document.basis),
         ("finding", &document.findings),
@@ -36,7 +40,7 @@ pub fn write(visit: &Visit, document: &Document, charts: &[&Panel]) -> Result<Ve
     for (chart, section) in
         charts.iter().zip(&document.sections).filter(|(chart, _)| !chart.rows.is_empty())
     {
-        let mut sheet = sheet(visit, chart, &chart.csv()?)
+        let mut sheet = sheet(page_request, chart, &chart.csv()?)
             .map_err(|cause| Error::fault_from(Code::F20, cause))?;
         (sheet.title, sheet.citation) = (section.title.clone(), section.citations.join(" "));
         book.sheets.extend((!sheet.rows.is_empty()).then_some(sheet));
@@ -45,21 +49,23 @@ pub fn write(visit: &Visit, document: &Document, charts: &[&Panel]) -> Result<Ve
 }
 
 /// How a release is cited, with the operator as its author whoever hands it on.
-pub fn citation(visit: &Visit, release: &Manifest) -> String {
-    let language = visit.language;
+pub fn citation(page_request: &PageRequest, release: &Manifest) -> String {
+    let language = page_request.language;
     let values = [
         ("{year}", release.measured_on().get(..4).unwrap_or_default()),
         ("{product}", &language.word("product_name", &release.product)),
         ("{month}", &release.period),
         ("{id}", &release.id),
-        ("{operator}", &visit.portal.service.run().instance.config.name),
+        ("{operator}", &page_request.portal.service.run().instance.config.name),
     ];
     let mut text =
         values.iter().fold(language.word("release", "citation"), |text, (name, value)| {
             text.replace(name, value)
         });
     // Every sheet and slide has its citation, and so names its clock.
-    if let Some(zone) = visit.portal.gazetteer.clock.as_ref().filter(|_| release.days().is_some()) {
+    if let Some(zone) =
+        page_request.portal.gazetteer.clock.as_ref().filter(|_| release.days().is_some())
+    {
         text += &format!(" {}", language.word("frame", "clock").replace("{zone}", zone));
     }
     // A twin's tables have no files.
@@ -69,12 +75,12 @@ pub fn citation(visit: &Visit, release: &Manifest) -> String {
     text
 }
 
-fn sheet(visit: &Visit, chart: &Panel, file: &[u8]) -> csv::Result<BriefSheet> {
-    let counted = visit
+fn sheet(page_request: &PageRequest, chart: &Panel, file: &[u8]) -> csv::Result<BriefSheet> {
+    let counted = page_request
         .language
         .word(if chart.words == "measure" { "counted" } else { chart.words }, chart.measure);
     let known = |section: &str, code: &str| {
-        Some(visit.language.word(section, code))
+        Some(page_request.language.word(section, code))
             .filter(|it| *it != code.replace('_', " ") && !it.contains('{'))
     };
     let mut reader = csv::Reader::from_reader(file);
@@ -89,12 +95,12 @@ fn sheet(visit: &Visit, chart: &Panel, file: &[u8]) -> csv::Result<BriefSheet> {
     };
     let head = |(at, name): (usize, &str)| match name {
         _ if at == figure && !["", "count"].contains(&chart.expressed_as) => {
-            format!("{counted}: {}", visit.language.word("form", chart.expressed_as))
+            format!("{counted}: {}", page_request.language.word("form", chart.expressed_as))
         }
         _ if at == figure && name.ends_with("_percent") => format!("{counted} (%)"),
         _ if at == figure => counted.clone(),
-        _ if name.ends_with("_name") => visit.language.word("workbook", "name"),
-        _ => known("workbook", name).unwrap_or_else(|| visit.language.word("key", name)),
+        _ if name.ends_with("_name") => page_request.language.word("workbook", "name"),
+        _ => known("workbook", name).unwrap_or_else(|| page_request.language.word("key", name)),
     };
     let in_words = |column: &str, code: &str| {
         let words = match column {

@@ -16,7 +16,7 @@ use reference::{Geography, Sector};
 use tower_http::services::ServeFile;
 
 use crate::page::{Answer, Refusal};
-use crate::visit::Visiting;
+use crate::page_request::RequestExtension;
 
 const HEADER_BYTES: usize = 127;
 
@@ -105,9 +105,9 @@ fn check(start: &[u8], file_bytes: u64, geography: &Geography) -> Result<()> {
 }
 
 /// A part of the archive. It needs a reader's login, since the operator's licence may not cover the public.
-pub async fn part(Extension(visit): Visiting, request: Request) -> Answer<Response> {
-    visit.login()?.user.role.check(access::Act::Released).map_err(engine::run::of_access)?;
-    let map = visit.portal.gazetteer.base_map.as_ref().ok_or_else(Refusal::not_found)?;
+pub async fn part(Extension(page_request): RequestExtension, request: Request) -> Answer<Response> {
+    page_request.login()?.user.role.check(access::Act::Released).map_err(engine::run::of_access)?;
+    let map = page_request.portal.gazetteer.base_map.as_ref().ok_or_else(Refusal::not_found)?;
     let serve = async |head| {
         let served = ServeFile::new(&map.path)
             .try_call(Request::from_parts(head, axum::body::Body::empty()))

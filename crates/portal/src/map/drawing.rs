@@ -4,6 +4,7 @@ use std::collections::HashMap;
 
 use reference::{Level, Ring};
 use serde::Serialize;
+use support::float;
 
 use super::Map;
 use crate::gazetteer::{Gazetteer, Point};
@@ -168,9 +169,7 @@ impl Map {
             let fill = match value {
                 None => LAND,
                 Some(None) => HIDDEN,
-                Some(Some(value)) => {
-                    self.shade(value / u32::try_from(members).map_or(f64::MAX, f64::from))
-                }
+                Some(Some(value)) => self.shade(value / float(members)),
             };
             all.push(District {
                 centre: (district.lon, district.lat),

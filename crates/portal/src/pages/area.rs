@@ -20,12 +20,12 @@ use serde_json::{Value, json};
 use vault::instance::Instance;
 
 use self::request::{Request, State};
-use crate::brief::{Brief, Shelf, Tables};
+use crate::brief::{Brief, PageContext, Tables};
 use crate::gazetteer::{Gazetteer, coordinates};
 use crate::map::{Map, size};
 use crate::page::{Answer, Page, Refusal};
+use crate::page_request::{PageRequest, RequestExtension, address};
 use crate::subjects::Names;
-use crate::visit::{Visit, Visiting, address};
 use crate::{find, source};
 
 /// The most requests of a partner that wait at once.
@@ -54,7 +54,7 @@ pub enum Drawing {
 
 /// A zone to add.
 #[derive(Clone, Copy)]
-pub struct Wish<'own> {
+pub struct ZoneDraft<'own> {
     /// Its name.
     pub name: &'own str,
     /// Its shape, whose border is moved where the guard of zones demands it.
@@ -82,28 +82,28 @@ pub struct Fitted {
 
 /// Adds a zone as `quorate zones add --snap` does; the portal cannot reach the code that reads shapes.
 #[derive(Clone, Copy)]
-pub struct Zoning(pub fn(&Instance, Wish<'_>) -> Result<Fitted>);
+pub struct Zoning(pub fn(&Instance, ZoneDraft<'_>) -> Result<Fitted>);
 
-pub async fn show(Extension(visit): Visiting) -> Answer<Response> {
-    answer(visit, None).await
+pub async fn show(Extension(page_request): RequestExtension) -> Answer<Response> {
+    answer(page_request, None).await
 }
 
 pub async fn send(
-    Extension(visit): Visiting,
+    Extension(page_request): RequestExtension,
     zoning: Option<Extension<Zoning>>,
 ) -> Answer<Response> {
-    answer(visit, Some(zoning.ok_or_else(Refusal::not_found)?.0)).await
+    answer(page_request, Some(zoning.ok_or_else(Refusal::not_found)?.0)).await
 }
 
-async fn answer(visit: Arc<Visit>, zoning: Option<Zoning>) -> Answer<Response> {
-    let made = source::reading(&visit, move |visit, source| {
-        let (run, partner) = (visit.portal.service.run(), &source.partner);
+async fn answer(page_request: Arc<PageRequest>, zoning: Option<Zoning>) -> Answer<Response> {
+    let made = source::reading(&page_request, move |page_request, source| {
+        let (run, partner) = (page_request.portal.service.run(), &source.partner);
         run.allow(partner, &Use::default())?;
-        let values = form(visit, partner)?;
-        let zoning =
-            zoning.filter(|_| values["uses"][0].is_string() && visit.field("step") != "edit");
-        let zone = match zoning.map(|it| propose(visit, partner, it, &values)) {
-            Some(Ok(_)) if visit.field("step") == "send" => {
+        let values = form(page_request, partner)?;
+        let zoning = zoning
+            .filter(|_| values["uses"][0].is_string() && page_request.field("step") != "edit");
+        let zone = match zoning.map(|it| propose(page_request, partner, it, &values)) {
+            Some(Ok(_)) if page_request.field("step") == "send" => {
                 return Ok(Redirect::to("/area?sent=1").into_response());
             }
             Some(Ok(zone)) => Some(zone),
@@ -112,13 +112,13 @@ async fn answer(visit: Arc<Visit>, zoning: Option<Zoning>) -> Answer<Response> {
             }
             None => {
                 let is_named = |it: &Request| {
-                    it.partner == partner.name && it.zone.name == visit.field("request")
+                    it.partner == partner.name && it.zone.name == page_request.field("request")
                 };
                 Request::all(run.instance)?.into_iter().find(is_named).map(|it| it.zone)
             }
         };
         let page = match zone {
-            Some(zone) => preview_page(&Shelf::new(visit, source)?, &zone, values)?,
+            Some(zone) => preview_page(&PageContext::new(page_request, source)?, &zone, values)?,
             None => Page::new("area.html", values),
         };
         Ok(page.into_response())
@@ -127,23 +127,25 @@ async fn answer(visit: Arc<Visit>, zoning: Option<Zoning>) -> Answer<Response> {
 }
 
 /// What will be counted, and what is published around it.
-fn preview_page(shelf: &Shelf<'_>, zone: &Fitted, mut values: Value) -> Result<Page> {
-    let (visit, gazetteer) = (shelf.visit, &shelf.visit.portal.gazetteer);
+fn preview_page(context: &PageContext<'_>, zone: &Fitted, mut values: Value) -> Result<Page> {
+    let (page_request, gazetteer) = (context.page_request, &context.page_request.portal.gazetteer);
     values["preview"] = preview(gazetteer, zone);
-    values["is_request"] = json!(!visit.field("request").is_empty());
-    values["is_by_name"] =
-        json!(visit.field("shape").trim().is_empty() && coordinates(visit.field("near")).is_none());
-    let names = Names::new(shelf)?;
+    values["is_request"] = json!(!page_request.field("request").is_empty());
+    values["is_by_name"] = json!(
+        page_request.field("shape").trim().is_empty()
+            && coordinates(page_request.field("near")).is_none()
+    );
+    let names = Names::new(context)?;
     let panels =
-        around::panels(&Tables::new(shelf, &names), &own_zone(gazetteer, zone), FIGURES_AROUND)?;
-    Ok(Brief { template: "area_preview.html", values, figures: Vec::new(), panels }.page(shelf))
+        around::panels(&Tables::new(context, &names), &own_zone(gazetteer, zone), FIGURES_AROUND)?;
+    Ok(Brief { template: "area_preview.html", values, figures: Vec::new(), panels }.page(context))
 }
 
 /// The form as it was filled in, with the partner's zones and requests.
-fn form(visit: &Visit, partner: &Partner) -> Result<Value> {
-    let (service, gazetteer) = (visit.portal.service, &visit.portal.gazetteer);
-    let (run, zones) = (service.run(), find::zones(visit, partner)?);
-    let agreement = visit.login.as_ref().and_then(|it| service.agreement(&it.user));
+fn form(page_request: &PageRequest, partner: &Partner) -> Result<Value> {
+    let (service, gazetteer) = (page_request.portal.service, &page_request.portal.gazetteer);
+    let (run, zones) = (service.run(), find::zones(page_request, partner)?);
+    let agreement = page_request.login.as_ref().and_then(|it| service.agreement(&it.user));
     let agreement = agreement.filter(|it| !it.authority);
     let is_released = run.policy.product(OWN_PRODUCT).is_ok()
         && run.allow(partner, &Use { products: &[OWN_PRODUCT], ..Use::default() }).is_ok();
@@ -164,9 +166,9 @@ fn form(visit: &Visit, partner: &Partner) -> Result<Value> {
     let request = |it: &Request| json!({ "name": it.zone.name, "state": it.state, "reason": it.reason, "sent": it.sent });
     let zone = |it: &OwnZone| json!({ "name": it.name, "link": link(it), "is_private": it.partner.is_some() });
     let typed = ["name", "shape", "near", "metres", "use"]
-        .map(|it| (it.to_owned(), json!(visit.field(it))));
+        .map(|it| (it.to_owned(), json!(page_request.field(it))));
     Ok(json!({
-        "uses": uses, "typed": Value::Object(typed.into_iter().collect()), "is_sent": !visit.field("sent").is_empty(),
+        "uses": uses, "typed": Value::Object(typed.into_iter().collect()), "is_sent": !page_request.field("sent").is_empty(),
         "map": map.shown(gazetteer), "level": gazetteer.level(Level::Sector),
         "zones": zones.iter().rev().map(zone).collect::<Vec<_>>(), "requests": requests.iter().map(request).collect::<Vec<_>>(),
         "asks": agreement.is_some_and(|it| it.questions),
@@ -174,24 +176,29 @@ fn form(visit: &Visit, partner: &Partner) -> Result<Value> {
 }
 
 /// The zone of the form; at the last step, it is sent to the officers.
-fn propose(visit: &Visit, partner: &Partner, zoning: Zoning, values: &Value) -> Answer<Fitted> {
-    let instance = visit.portal.service.run().instance;
+fn propose(
+    page_request: &PageRequest,
+    partner: &Partner,
+    zoning: Zoning,
+    values: &Value,
+) -> Answer<Fitted> {
+    let instance = page_request.portal.service.run().instance;
     let refused = |text| Refusal::of(StatusCode::BAD_REQUEST, text);
-    let drawing = drawing(visit).ok_or_else(|| refused("area.no_shape"))?;
+    let drawing = drawing(page_request).ok_or_else(|| refused("area.no_shape"))?;
     // Other partners learn of an area only if its partner chose that.
-    let wanted = Some(visit.field("use")).filter(|it| !it.is_empty()).unwrap_or("private");
+    let wanted = Some(page_request.field("use")).filter(|it| !it.is_empty()).unwrap_or("private");
     let is_offered = |it: &Vec<Value>| it.iter().any(|it| it == wanted);
     if !values["uses"].as_array().is_some_and(is_offered) {
         return Err(refused("area.no_use"));
     }
-    let wish = Wish {
-        name: visit.field("name").trim(),
+    let wish = ZoneDraft {
+        name: page_request.field("name").trim(),
         drawing: &drawing,
         partner: Some(partner),
         is_dry_run: true,
     };
     let zone = zoning.0(instance, wish).map_err(told)?;
-    if visit.field("step") != "send" {
+    if page_request.field("step") != "send" {
         return Ok(zone);
     }
     let is_waiting = |it: &&Request| it.partner == partner.name && it.state == State::Waiting;
@@ -200,8 +207,8 @@ fn propose(visit: &Visit, partner: &Partner, zoning: Zoning, values: &Value) -> 
     }
     let request = Request {
         partner: partner.name.clone(),
-        user: visit.login()?.user.name.to_string(),
-        sent: visit.now().to_string(),
+        user: page_request.login()?.user.name.to_string(),
+        sent: page_request.now().to_string(),
         is_private: wanted == "private",
         drawing,
         zone,
@@ -213,13 +220,14 @@ fn propose(visit: &Visit, partner: &Partner, zoning: Zoning, values: &Value) -> 
 }
 
 /// The outline of the form, or else its circle around a postcode or a place.
-fn drawing(visit: &Visit) -> Option<Drawing> {
-    let shape = visit.field("shape").trim_start_matches('\u{feff}').trim();
+fn drawing(page_request: &PageRequest) -> Option<Drawing> {
+    let shape = page_request.field("shape").trim_start_matches('\u{feff}').trim();
     if !shape.is_empty() {
         return Some(Drawing::Text(shape.to_owned()));
     }
-    let centre = visit.portal.gazetteer.locate(visit.field("near"))?;
-    let metres = visit.field("metres").trim().parse().ok().filter(|it: &f64| it.is_finite())?;
+    let centre = page_request.portal.gazetteer.locate(page_request.field("near"))?;
+    let metres =
+        page_request.field("metres").trim().parse().ok().filter(|it: &f64| it.is_finite())?;
     Some(Drawing::Circle { centre, metres })
 }
 

@@ -25,11 +25,11 @@ use serde_json::{Value, json};
 
 use self::question::{Counts, Outcome, Statement};
 use self::target::Target;
-use crate::brief::{Brief, Shelf};
+use crate::brief::{Brief, PageContext};
 use crate::cells::Cell;
 use crate::page::{Answer, Page, Refusal};
+use crate::page_request::{PageRequest, address};
 use crate::source;
-use crate::visit::{Visit, address};
 
 /// A site, a category or a set of sites, with those of its figures that are published.
 #[derive(Clone, Default, Serialize)]
@@ -59,8 +59,8 @@ impl Row {
         Self { reach: reach.as_ref().map(Cell::of), estimated_reach: reach, ..self }
     }
 
-    fn of(visit: &Visit, code: &str) -> Self {
-        let list = &visit.portal.service.run().policy.sites;
+    fn of(page_request: &PageRequest, code: &str) -> Self {
+        let list = &page_request.portal.service.run().policy.sites;
         let site = list.site_of(code).and_then(|it| list.site(it)).filter(|it| it.domain == code);
         let (name, category) =
             site.map(|it| (it.label.clone(), it.category.clone())).unwrap_or_default();
@@ -84,26 +84,26 @@ struct Draft {
 
 /// Shows a page, saves its table, or pays for its question. `finish` completes the draft, with the answer if there is one.
 async fn answer(
-    visit: &Arc<Visit>,
+    page_request: &Arc<PageRequest>,
     method: &Method,
-    draft: fn(&Shelf<'_>, &Target) -> error::Result<Draft>,
-    finish: fn(&Visit, &mut Draft, Option<&Counts>),
+    draft: fn(&PageContext<'_>, &Target) -> error::Result<Draft>,
+    finish: fn(&PageRequest, &mut Draft, Option<&Counts>),
 ) -> Answer<Response> {
-    let drafted = source::reading(visit, move |visit, source| {
-        let shelf = Shelf::new(visit, source)?;
-        let Some(target) = Target::of(&shelf) else { return Ok(None) };
-        let (mut draft, figures) = (draft(&shelf, &target)?, released::sources(&shelf)?);
-        let is_download = source.is_recorded && !visit.field("csv").is_empty();
+    let drafted = source::reading(page_request, move |page_request, source| {
+        let context = PageContext::new(page_request, source)?;
+        let Some(target) = Target::of(&context) else { return Ok(None) };
+        let (mut draft, figures) = (draft(&context, &target)?, released::sources(&context)?);
+        let is_download = source.is_recorded && !page_request.field("csv").is_empty();
         for origin in figures.iter().flat_map(crate::brief::Panel::origins).filter(|_| is_download)
         {
-            visit.portal.service.run().download_rows(&source.partner, &origin.id)?;
+            page_request.portal.service.run().download_rows(&source.partner, &origin.id)?;
         }
-        draft.values["target"] = target.shown(&shelf);
-        draft.fields.extend(target::FIELDS.map(|name| (name, visit.field(name).to_owned())));
+        draft.values["target"] = target.shown(&context);
+        draft.fields.extend(target::FIELDS.map(|name| (name, page_request.field(name).to_owned())));
         draft.fields.retain(|(_, value)| !value.is_empty());
         draft.values =
             Brief { template: draft.template, values: draft.values, figures, panels: Vec::new() }
-                .page(&shelf)
+                .page(&context)
                 .values;
         Ok(Some(draft))
     });
@@ -115,30 +115,30 @@ async fn answer(
     if let Some(statement) = &draft.statement {
         // Only a form of this server spends budget; a link never does.
         if method == Method::POST {
-            match statement.pay(visit).await {
+            match statement.pay(page_request).await {
                 Ok(()) => return Ok(Redirect::to(&own_address).into_response()),
                 Err(cause) => refusal = Some(cause),
             }
         }
-        outcome = statement.look_up(visit).await?;
+        outcome = statement.look_up(page_request).await?;
     }
-    finish(visit, &mut draft, outcome.counts.as_ref());
+    finish(page_request, &mut draft, outcome.counts.as_ref());
     let Draft { template, path, fields, mut values, rows, .. } = draft;
     values["is_answered"] = json!(outcome.counts.is_some());
-    if crate::brief::wants_document(visit) {
-        return crate::brief::answer(visit, move |shelf| {
-            let panels = sheet::panels(&released::sources(shelf)?, &rows);
+    if crate::brief::wants_document(page_request) {
+        return crate::brief::answer(page_request, move |context| {
+            let panels = sheet::panels(&released::sources(context)?, &rows);
             Ok(Some(Brief { template, values, figures: Vec::new(), panels }))
         })
         .await;
     }
     values["has_workbook"] = json!(path == "/audience" && !rows.is_empty());
-    if !visit.field("csv").is_empty() {
-        return sheet::download(visit, &values, &rows);
+    if !page_request.field("csv").is_empty() {
+        return sheet::download(page_request, &values, &rows);
     }
     values["form"] = json!({ "path": path, "fields": fields, "address": own_address });
     (values["offer"], values["listed"]) =
-        (outcome.offer, json!(crate::pages::shown::paged(visit, &rows)));
+        (outcome.offer, json!(crate::pages::shown::paged(page_request, &rows)));
     let page = Page::new(template, values);
     Ok(match refusal {
         Some(refusal) => page.refusing(refusal)?.into_response(),
@@ -146,8 +146,8 @@ async fn answer(
     })
 }
 
-fn floor(visit: &Visit) -> f64 {
-    visit.portal.service.run().policy.floor.people().into()
+fn floor(page_request: &PageRequest) -> f64 {
+    page_request.portal.service.run().policy.floor.people().into()
 }
 
 /// Gives rows the index of their reach, and everybody's time spent unless the audience's own was measured.

@@ -5,10 +5,10 @@ use query::{Current, Described, sql_type};
 use serde_json::json;
 
 use crate::page::{Answer, Page};
-use crate::visit::Visiting;
+use crate::page_request::RequestExtension;
 
-pub async fn show(Extension(visit): Visiting) -> Answer {
-    let (asker, service) = (super::console::asker(&visit)?, visit.portal.service);
+pub async fn show(Extension(page_request): RequestExtension) -> Answer {
+    let (asker, service) = (super::console::asker(&page_request)?, page_request.portal.service);
     let tables = service.reading(&asker, |session, _| {
         let released = session.current(None)?;
         let released =

@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 use server::{Answered, Asker};
 
 use crate::page::{Answer, Page, saved};
-use crate::visit::{Visit, Visiting};
+use crate::page_request::{PageRequest, RequestExtension};
 
 /// The rows of an answer that a page shows, the columns, and the letters of a value; the CSV file has all.
 const SHOWN: (usize, usize, usize) = (100, 40, 200);
@@ -24,25 +24,29 @@ enum Outcome {
 }
 
 /// The user as somebody who asks, for the purpose in the form, or else the first of the agreement.
-pub fn asker(visit: &Visit) -> Answer<Asker> {
-    let login = visit.login()?;
-    let purpose = match visit.field("purpose") {
-        "" => purposes(visit).into_iter().next().unwrap_or_default(),
+pub fn asker(page_request: &PageRequest) -> Answer<Asker> {
+    let login = page_request.login()?;
+    let purpose = match page_request.field("purpose") {
+        "" => purposes(page_request).into_iter().next().unwrap_or_default(),
         given => given.to_owned(),
     };
     Ok(Asker { intervals: true, ..login.clone().asker(Database::Protected, purpose) })
 }
 
-pub fn purposes(visit: &Visit) -> Vec<String> {
-    let agreement = visit.login.as_ref().and_then(|it| visit.portal.service.agreement(&it.user));
+pub fn purposes(page_request: &PageRequest) -> Vec<String> {
+    let agreement =
+        page_request.login.as_ref().and_then(|it| page_request.portal.service.agreement(&it.user));
     agreement.map(|it| it.purposes).unwrap_or_default()
 }
 
 /// The editor; a statement in the address is filled in and never run. It offers estimates, and not measurements.
-pub async fn show(Extension(visit): Visiting) -> Answer {
-    let mut values = editor(&visit).await?;
-    let has_census =
-        visit.portal.service.reading(&asker(&visit)?, |session, _| has_census(session)).await?;
+pub async fn show(Extension(page_request): RequestExtension) -> Answer {
+    let mut values = editor(&page_request).await?;
+    let has_census = page_request
+        .portal
+        .service
+        .reading(&asker(&page_request)?, |session, _| has_census(session))
+        .await?;
     values["options"] = json!({ "weighted": has_census, "ranges": true });
     Ok(Page::new("console.html", values))
 }
@@ -56,21 +60,23 @@ pub fn has_census(session: &QuerySession<'_>) -> error::Result<bool> {
         .any(super::shown::is_weighted))
 }
 
-pub async fn run(Extension(visit): Visiting) -> Answer<Response> {
-    let page = match outcome(&visit).await {
+pub async fn run(Extension(page_request): RequestExtension) -> Answer<Response> {
+    let page = match outcome(&page_request).await {
         Ok(Outcome::File(file)) => return Ok(saved("answer.csv", file)),
         Ok(Outcome::Shown(name, shown)) => {
-            let mut values = editor(&visit).await?;
+            let mut values = editor(&page_request).await?;
             values[name] = shown;
             Page::new("console.html", values)
         }
-        Err(refusal) => Page::new("console.html", editor(&visit).await?).refusing(refusal)?,
+        Err(refusal) => {
+            Page::new("console.html", editor(&page_request).await?).refusing(refusal)?
+        }
     };
     Ok(page.into_response())
 }
 
-async fn editor(visit: &Visit) -> Answer<Value> {
-    let (asker, service) = (asker(visit)?, visit.portal.service);
+async fn editor(page_request: &PageRequest) -> Answer<Value> {
+    let (asker, service) = (asker(page_request)?, page_request.portal.service);
     // Somebody who may not ask questions learns why, and can still read released tables.
     let remaining = service.reading(&asker, |session, _| Ok(session.remaining())).await?;
     let remaining = match remaining {
@@ -78,18 +84,23 @@ async fn editor(visit: &Visit) -> Answer<Value> {
         Err(cause) => json!({ "refusal": server::http::Problem::from(cause).into_told() }),
     };
     Ok(json!({
-        "sql": visit.field("sql"), "purpose": asker.purpose, "purposes": purposes(visit),
-        "within": visit.field("within"), "remaining": remaining,
-        "options": { "weighted": visit.field("weighted"), "ranges": visit.field("ranges") },
+        "sql": page_request.field("sql"), "purpose": asker.purpose, "purposes": purposes(page_request),
+        "within": page_request.field("within"), "remaining": remaining,
+        "options": { "weighted": page_request.field("weighted"), "ranges": page_request.field("ranges") },
     }))
 }
 
-async fn outcome(visit: &Visit) -> Answer<Outcome> {
-    let (service, sql, step) = (visit.portal.service, visit.field("sql"), visit.field("step"));
-    let within = Some(visit.field("within")).filter(|it| !it.is_empty());
-    let [weighted, ranges] = ["weighted", "ranges"].map(|it| !visit.field(it).is_empty());
-    let asker =
-        Asker { within: within.map(str::parse).transpose()?, weighted, ranges, ..asker(visit)? };
+async fn outcome(page_request: &PageRequest) -> Answer<Outcome> {
+    let (service, sql, step) =
+        (page_request.portal.service, page_request.field("sql"), page_request.field("step"));
+    let within = Some(page_request.field("within")).filter(|it| !it.is_empty());
+    let [weighted, ranges] = ["weighted", "ranges"].map(|it| !page_request.field(it).is_empty());
+    let asker = Asker {
+        within: within.map(str::parse).transpose()?,
+        weighted,
+        ranges,
+        ..asker(page_request)?
+    };
     if step != "ask" {
         let quote = service.quote(&asker, sql.to_owned()).await?;
         let people = asker.within.map(planning::policy::Within::people);

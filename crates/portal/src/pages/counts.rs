@@ -8,12 +8,12 @@ use serde_json::json;
 
 use super::shown::paged;
 use crate::page::{Answer, Page};
-use crate::visit::Visiting;
+use crate::page_request::RequestExtension;
 
-pub async fn show(Extension(visit): Visiting) -> Answer {
-    let values = visit.acting(Act::Health, |visit, run| {
+pub async fn show(Extension(page_request): RequestExtension) -> Answer {
+    let values = page_request.acting(Act::Health, |page_request, run| {
         let check = StoredCounts::of(run.instance).check()?;
-        let shown = paged(visit, &check.comparisons);
+        let shown = paged(page_request, &check.comparisons);
         Ok(json!({
             "kinds": check.kinds, "counts_min": COUNTS_MIN,
             "comparisons": shown.rows, "page": shown.page, "pages": shown.pages,

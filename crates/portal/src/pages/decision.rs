@@ -18,7 +18,7 @@ use server::mirror::recall;
 use super::policy::with_written;
 use crate::door::{self, Demo};
 use crate::page::{Answer, Page, Refusal};
-use crate::visit::{Visit, Visiting};
+use crate::page_request::{PageRequest, RequestExtension};
 
 /// What an officer decides.
 #[derive(Clone, Copy, PartialEq, Eq, Serialize, serde::Deserialize)]
@@ -42,26 +42,28 @@ impl Step {
     }
 }
 
-pub async fn show(Extension(visit): Visiting) -> Answer {
-    form(&visit).await
+pub async fn show(Extension(page_request): RequestExtension) -> Answer {
+    form(&page_request).await
 }
 
-async fn form(visit: &Arc<Visit>) -> Answer {
-    let values = visit.acting(Act::Approve, |visit, run| {
-        let Some(step) = Step::named(visit.field("step")) else { return Ok(None) };
+async fn form(page_request: &Arc<PageRequest>) -> Answer {
+    let values = page_request.acting(Act::Approve, |page_request, run| {
+        let Some(step) = Step::named(page_request.field("step")) else { return Ok(None) };
         let (seen, mut values) = under(run, step, |run| {
-            let subject = Subject::read(run, step, visit.field("id"))?;
-            Ok((subject.digest(run), subject.shown(run, (step, visit.field("id")))?))
+            let subject = Subject::read(run, step, page_request.field("id"))?;
+            Ok((subject.digest(run), subject.shown(run, (step, page_request.field("id")))?))
         })?;
         values["step"] = json!(step);
         values["seen"] = json!(seen);
         for field in ["id", "reason"] {
-            values[field] = visit.field(field).into();
+            values[field] = page_request.field(field).into();
         }
-        let is_guest =
-            visit.login.as_ref().is_some_and(|it| Demo::USERS.contains(&it.user.name.as_str()));
+        let is_guest = page_request
+            .login
+            .as_ref()
+            .is_some_and(|it| Demo::USERS.contains(&it.user.name.as_str()));
         values["demo_password"] =
-            json!(door::near(visit).filter(|_| is_guest).map(|it| &it.password));
+            json!(door::near(page_request).filter(|_| is_guest).map(|it| &it.password));
         Ok(Some(values))
     });
     Ok(Page::new("decision.html", values.await?.ok_or_else(Refusal::not_found)?))
@@ -129,37 +131,43 @@ fn under<T>(run: &Run<'_>, step: Step, work: impl FnOnce(&Run<'_>) -> Result<T>)
     if is_of_policy { with_written(run, work) } else { work(run) }
 }
 
-pub async fn take(Extension(visit): Visiting) -> Answer<Response> {
-    let page = form(&visit).await?;
-    Ok(match confirmed(&visit).await {
-        Ok(()) => Redirect::to(&format!("/inbox?done={}", visit.field("step"))).into_response(),
+pub async fn take(Extension(page_request): RequestExtension) -> Answer<Response> {
+    let page = form(&page_request).await?;
+    Ok(match confirmed(&page_request).await {
+        Ok(()) => {
+            Redirect::to(&format!("/inbox?done={}", page_request.field("step"))).into_response()
+        }
         Err(refusal) => page.refusing(refusal)?.into_response(),
     })
 }
 
-async fn confirmed(visit: &Arc<Visit>) -> Answer<()> {
-    let step = Step::named(visit.field("step")).ok_or_else(Refusal::not_found)?;
-    let (service, user) = (visit.portal.service, visit.login()?.user.clone());
+async fn confirmed(page_request: &Arc<PageRequest>) -> Answer<()> {
+    let step = Step::named(page_request.field("step")).ok_or_else(Refusal::not_found)?;
+    let (service, user) = (page_request.portal.service, page_request.login()?.user.clone());
     if step != Step::Freeze {
         service
-            .by_password(&visit.from, user.name.to_string(), visit.field("password").to_owned())
+            .by_password(
+                &page_request.from,
+                user.name.to_string(),
+                page_request.field("password").to_owned(),
+            )
             .await?;
     }
-    let is_taken = visit.acting(Act::Approve, move |visit, run| {
-        let (accounts, id) = (service.accounts(), visit.field("id"));
+    let is_taken = page_request.acting(Act::Approve, move |page_request, run| {
+        let (accounts, id) = (service.accounts(), page_request.field("id"));
         let officer = match step {
             Step::Freeze => accounts.signed_in(&user),
-            _ => accounts.confirmed(user.name.as_str(), visit.field("password")),
+            _ => accounts.confirmed(user.name.as_str(), page_request.field("password")),
         };
         let officer = officer.map_err(of_access)?;
-        let deciding = (&officer, visit.field("reason"));
+        let deciding = (&officer, page_request.field("reason"));
         let done = under(run, step, |run| {
             let subject = Subject::read(run, step, id)?;
-            let is_seen = subject.digest(run).is_none_or(|it| it == visit.field("seen"));
+            let is_seen = subject.digest(run).is_none_or(|it| it == page_request.field("seen"));
             is_seen.then(|| decide(run, (step, id, &subject), deciding)).transpose()
         })?;
         if let Some(Some((happened, what))) = &done {
-            let (name, from) = (Some(user.name.as_str()), Some(visit.from.address()));
+            let (name, from) = (Some(user.name.as_str()), Some(page_request.from.address()));
             accounts.trail().note(*happened, name, from, Some(what)).map_err(of_access)?;
         }
         if matches!(step, Step::Withdraw | Step::Agreement) {

@@ -21,8 +21,8 @@ use query::Table;
 use crate::archive::zipped;
 use crate::cells::wanted;
 use crate::page::{Answer, CSV, Refusal, attachment, saved};
+use crate::page_request::{PageRequest, RequestExtension};
 use crate::time::release_of;
-use crate::visit::{Visit, Visiting};
 
 const ZIP: &str = "application/zip";
 
@@ -48,16 +48,19 @@ pub fn exports(of: &Manifest) -> Vec<&'static str> {
 
 /// The rows of a table that have the values which the request gives, with all columns of `released.<product>` and then
 /// their estimates.
-pub async fn rows(Extension(visit): Visiting, Path(name): Path<String>) -> Answer<Response> {
-    let (reader, service) = (visit.reader()?, visit.portal.service);
+pub async fn rows(
+    Extension(page_request): RequestExtension,
+    Path(name): Path<String>,
+) -> Answer<Response> {
+    let (reader, service) = (page_request.reader()?, page_request.portal.service);
     let file = service.reading(&reader, move |session, partner| {
         let Some(product) = session.current(Some(&name))?.pop() else { return Ok(None) };
-        let Some(release) = release_of(&visit, &product) else { return Ok(None) };
+        let Some(release) = release_of(&page_request, &product) else { return Ok(None) };
         let tables = product.tables(&release.period)?;
-        let Some(table) = tables.iter().find(|it| it.name == visit.field("table")) else {
+        let Some(table) = tables.iter().find(|it| it.name == page_request.field("table")) else {
             return Ok(None);
         };
-        let given = table.keys.iter().map(|it| (*it, visit.field(it.name())));
+        let given = table.keys.iter().map(|it| (*it, page_request.field(it.name())));
         let fixed: Vec<_> = given.filter(|it| !it.1.is_empty()).collect();
         let whole = |of: &Table| {
             let columns = of.columns();
@@ -156,17 +159,21 @@ fn estimated_columns(
 }
 
 pub async fn file(
-    Extension(visit): Visiting,
+    Extension(page_request): RequestExtension,
     Path((id, name)): Path<(String, String)>,
 ) -> Answer<Response> {
-    let (reader, service) = (visit.reader()?, visit.portal.service);
-    let file = server::http::published_file(service, &reader, (&id, &name), &visit.headers).await?;
+    let (reader, service) = (page_request.reader()?, page_request.portal.service);
+    let file =
+        server::http::published_file(service, &reader, (&id, &name), &page_request.headers).await?;
     Ok(saved(&format!("{id}-{name}"), file))
 }
 
 /// All files of a release that the reader may have, with their proofs, as the verifier takes them.
-pub async fn archive(Extension(visit): Visiting, Path(id): Path<String>) -> Answer<Response> {
-    let (reader, service) = (visit.reader()?, visit.portal.service);
+pub async fn archive(
+    Extension(page_request): RequestExtension,
+    Path(id): Path<String>,
+) -> Answer<Response> {
+    let (reader, service) = (page_request.reader()?, page_request.portal.service);
     service
         .releases(&reader)
         .await?
@@ -187,17 +194,17 @@ pub async fn archive(Extension(visit): Visiting, Path(id): Path<String>) -> Answ
 
 /// A release with its estimates in a format of other programs, under the licence of the reader's agreement.
 pub async fn export(
-    Extension(visit): Visiting,
+    Extension(page_request): RequestExtension,
     Path((id, name)): Path<(String, String)>,
 ) -> Answer<Response> {
-    let (reader, service) = (visit.reader()?, visit.portal.service);
+    let (reader, service) = (page_request.reader()?, page_request.portal.service);
     let offered = service.releases(&reader).await?.into_iter().find(|it| it.id == id);
     let write = EXPORTS.iter().find(|it| it.0 == name).map(|it| it.1);
     let offered = offered.filter(|_| write.is_some() || name == FLOWS);
-    let (release, licence) = offered.zip(licence(&visit)).ok_or_else(Refusal::not_found)?;
+    let (release, licence) = offered.zip(licence(&page_request)).ok_or_else(Refusal::not_found)?;
     service.download(&reader, (&id, &name)).await?;
-    let brand = super::resale::brand::of(&visit).filter(|_| name == WORKBOOK);
-    let exporting = &visit.portal.exporting;
+    let brand = super::resale::brand::of(&page_request).filter(|_| name == WORKBOOK);
+    let exporting = &page_request.portal.exporting;
     let made = service.reading(&reader, move |session, partner| {
         // An export holds the whole release in memory, so one is made at a time. The lock comes after the user's turn:
         // a user whose turns are all taken must not hold it.
@@ -236,7 +243,7 @@ fn packed(files: Vec<File>) -> error::Result<(&'static str, Vec<u8>)> {
 }
 
 /// The licence of a visitor's agreement, if exports can cite it.
-pub fn licence(visit: &Visit) -> Option<Licence> {
-    let own = visit.agreement()?.terms.licence?;
+pub fn licence(page_request: &PageRequest) -> Option<Licence> {
+    let own = page_request.agreement()?.terms.licence?;
     own.url.starts_with("https://").then_some(Licence { name: own.name, url: own.url })
 }

@@ -13,7 +13,7 @@ use query::event::{like_day, loaded_days, request_brief};
 use serde_json::{Value, json};
 
 use crate::page::{Answer, Page, Refusal};
-use crate::visit::{Visit, Visiting};
+use crate::page_request::{PageRequest, RequestExtension};
 
 /// The requests that a caller may know of, without figures.
 fn summaries(run: &Run<'_>, caller: &Partner) -> Result<Vec<Value>> {
@@ -34,12 +34,12 @@ pub fn for_officers(run: &Run<'_>) -> Result<Vec<Value>> {
     summaries(run, &Partner { who: Who::Party(party), ..Partner::nobody() })
 }
 
-pub async fn list(Extension(visit): Visiting) -> Answer {
-    page(&visit).await
+pub async fn list(Extension(page_request): RequestExtension) -> Answer {
+    page(&page_request).await
 }
 
-async fn page(visit: &Arc<Visit>) -> Answer {
-    let values = visit.for_partner(|visit, run, caller| {
+async fn page(page_request: &Arc<PageRequest>) -> Answer {
+    let values = page_request.for_partner(|page_request, run, caller| {
         let mut values = json!({
             "briefs": summaries(run, caller)?, "days": loaded_days(run.instance)?,
             "venues": run.policy.event_venues().into_iter().map(|it| it.name).collect::<Vec<_>>(),
@@ -54,31 +54,33 @@ async fn page(visit: &Arc<Visit>) -> Answer {
             values["authorities"] = approved.map(|it| it.partner).collect();
         }
         for name in ["authority", "venue", "occasion", "day", "from", "to", "ordinary_day"] {
-            values["typed"][name] = visit.field(name).into();
+            values["typed"][name] = page_request.field(name).into();
         }
         Ok(values)
     });
     Ok(Page::new("authority_briefs.html", values.await?))
 }
 
-pub async fn request(Extension(visit): Visiting) -> Answer<Response> {
-    let page = page(&visit).await?;
-    let id = visit.for_partner(|visit, run, caller| {
+pub async fn request(Extension(page_request): RequestExtension) -> Answer<Response> {
+    let page = page(&page_request).await?;
+    let id = page_request.for_partner(|page_request, run, caller| {
         let day = |name| {
-            visit.field(name).parse::<Date>().map_err(|_| {
+            page_request.field(name).parse::<Date>().map_err(|_| {
                 Error::input(Code::I52, "a day is invalid").remedy("choose one of the list")
             })
         };
         let mut request = BriefRequest::default();
         request.authority =
-            if caller.authority.is_some() { &caller.name } else { visit.field("authority") }.into();
+            if caller.authority.is_some() { &caller.name } else { page_request.field("authority") }
+                .into();
         (request.venue, request.occasion) =
-            (visit.field("venue").into(), visit.field("occasion").trim().into());
+            (page_request.field("venue").into(), page_request.field("occasion").trim().into());
         // Hours that cannot be read are refused with those that are too few.
-        let hours = visit.field("from").parse().ok().zip(visit.field("to").parse().ok());
+        let hours =
+            page_request.field("from").parse().ok().zip(page_request.field("to").parse().ok());
         request.hours = hours.map(|(from, to)| from..to).unwrap_or_default();
         request.day = day("day")?;
-        request.ordinary_day = match visit.field("ordinary_day") {
+        request.ordinary_day = match page_request.field("ordinary_day") {
             "" => {
                 like_day(&loaded_days(run.instance)?, request.day, run.policy.geography.calendar())
                     .unwrap_or(request.day)
@@ -93,15 +95,15 @@ pub async fn request(Extension(visit): Visiting) -> Answer<Response> {
     })
 }
 
-pub async fn show(Extension(visit): Visiting, Path(id): Path<String>) -> Answer {
-    let values = visit.for_partner(move |visit, run, caller| {
+pub async fn show(Extension(page_request): RequestExtension, Path(id): Path<String>) -> Answer {
+    let values = page_request.for_partner(move |page_request, run, caller| {
         let Some(brief) = summaries(run, caller)?.into_iter().find(|it| it["id"] == id) else {
             return Ok(None);
         };
         let report =
             run.brief_report(caller, &id)?.and_then(|it| serde_json::from_str::<Value>(&it).ok());
-        if let Some(login) = visit.login.as_ref().filter(|_| report.is_some()) {
-            let trail = visit.portal.service.accounts().trail();
+        if let Some(login) = page_request.login.as_ref().filter(|_| report.is_some()) {
+            let trail = page_request.portal.service.accounts().trail();
             trail
                 .download(login.user.name.as_str(), format!("event brief {id}"))
                 .map_err(engine::run::of_access)?;

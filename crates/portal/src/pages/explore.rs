@@ -29,11 +29,11 @@ use self::table::Display;
 use super::audience::question::{Outcome, Statement};
 use crate::brief::query::{FAMILIES, Query, family_of};
 use crate::brief::tables::Tables;
-use crate::brief::{self, Brief, Panel, Shelf};
+use crate::brief::{self, Brief, PageContext, Panel};
 use crate::page::{Answer, Page};
+use crate::page_request::{PageRequest, RequestExtension, address};
 use crate::source;
 use crate::subjects::{Names, SUBJECTS_MAX};
-use crate::visit::{Visit, Visiting, address};
 
 /// The names of the coarser views beside an answer.
 const NEAREST: [&str; 2] = ["nearest", "nearest_whole"];
@@ -46,28 +46,33 @@ struct Draft {
     question: Option<(Query, Statement)>,
 }
 
-pub async fn show(Extension(visit): Visiting, method: Method) -> Answer<Response> {
-    let Draft { mut brief, question } =
-        source::reading(&visit, |visit, source| draft(&Shelf::new(visit, source)?)).await?;
+pub async fn show(Extension(page_request): RequestExtension, method: Method) -> Answer<Response> {
+    let Draft { mut brief, question } = source::reading(&page_request, |page_request, source| {
+        draft(&PageContext::new(page_request, source)?)
+    })
+    .await?;
     // A file has no prices, and only an analyst's can have an answer. Pricing takes longer than all else.
-    let is_priced = match visit.field("csv") {
-        "" => !brief::wants_document(&visit) || visit.login()?.user.role.may(Act::Questions),
+    let is_priced = match page_request.field("csv") {
+        "" => {
+            !brief::wants_document(&page_request)
+                || page_request.login()?.user.role.may(Act::Questions)
+        }
         panel => panel == "question",
     };
     let Some((query, statement)) = question.filter(|_| is_priced) else {
-        return brief::answer(&visit, |_| Ok(Some(brief))).await;
+        return brief::answer(&page_request, |_| Ok(Some(brief))).await;
     };
     if method == Method::POST {
-        statement.pay(&visit).await?;
-        return Ok(Redirect::to(&address("/explore", choices(&visit))).into_response());
+        statement.pay(&page_request).await?;
+        return Ok(Redirect::to(&address("/explore", choices(&page_request))).into_response());
     }
-    let Outcome { offer, counts } = statement.look_up(&visit).await?;
-    brief::answer(&visit, move |shelf| {
-        let Some(question) = Question::of(shelf, &query) else { return Ok(Some(brief)) };
+    let Outcome { offer, counts } = statement.look_up(&page_request).await?;
+    brief::answer(&page_request, move |context| {
+        let Some(question) = Question::of(context, &query) else { return Ok(Some(brief)) };
         let dropped = question.dropped(&query);
         let mut panel = table::panel(
-            shelf,
-            &question.answered(shelf, counts.as_ref())?,
+            context,
+            &question.answered(context, counts.as_ref())?,
             "question",
             Display::default(),
         )?;
@@ -95,8 +100,8 @@ pub async fn show(Extension(visit): Visiting, method: Method) -> Answer<Response
 }
 
 /// The fields that say what is shown.
-fn choices(visit: &Visit) -> impl Iterator<Item = (&str, &str)> {
-    visit.fields().filter(|(name, value)| {
+fn choices(page_request: &PageRequest) -> impl Iterator<Item = (&str, &str)> {
+    page_request.fields().filter(|(name, value)| {
         !value.is_empty() && !["token", "within"].contains(name) && !difference::is_field(name)
     })
 }
@@ -104,10 +109,10 @@ fn choices(visit: &Visit) -> impl Iterator<Item = (&str, &str)> {
 /// The first view lists all places, and that of one place its dates. Nobody chose that breakdown, so it goes once it no
 /// longer fits.
 fn start_with_a_chart(tables: &Tables<'_, '_>, query: &mut Query) -> Result<()> {
-    let visit = tables.shelf.visit;
-    if choices(visit).next().is_none() && tables.answers(&query.by(EACH_PLACE))? {
+    let page_request = tables.context.page_request;
+    if choices(page_request).next().is_none() && tables.answers(&query.by(EACH_PLACE))? {
         query.axes.push(EACH_PLACE);
-    } else if visit.field("of_all") == "yes"
+    } else if page_request.field("of_all") == "yes"
         && query.axes.iter().all(|axis| *axis == EACH_PLACE)
         && (!query.subjects.is_empty() || !tables.answers(query)?)
     {
@@ -132,52 +137,47 @@ fn add_assumptions(query: &mut Query, view: &brief::View<'_>) {
     }
 }
 
-fn draft(shelf: &Shelf<'_>) -> Result<Draft> {
-    let (visit, names) = (shelf.visit, Names::new(shelf)?);
-    let tables = Tables::new(shelf, &names);
-    let (mut query, found) = Query::read(&names, &|name| visit.field(name));
+fn draft(context: &PageContext<'_>) -> Result<Draft> {
+    let (page_request, names) = (context.page_request, Names::new(context)?);
+    let tables = Tables::new(context, &names);
+    let (mut query, found) = Query::read(&names, &|name| page_request.field(name));
     // The form says which measure it showed. One that was just chosen stays, and loses what does not fit it.
-    let is_measure_new = !["", visit.field("measure")].contains(&visit.field("shown"));
-    let has_no_subject = query.subjects.is_empty() && !visit.field("of").trim().is_empty();
+    let is_measure_new =
+        !["", page_request.field("measure")].contains(&page_request.field("shown"));
+    let has_no_subject = query.subjects.is_empty() && !page_request.field("of").trim().is_empty();
     start_with_a_chart(&tables, &mut query)?;
-    let may_ask = shelf.source.is_recorded
+    let may_ask = context.source.is_recorded
         && !has_no_subject
-        && visit.agreement().is_some_and(|agreement| agreement.questions && !agreement.authority);
+        && page_request
+            .agreement()
+            .is_some_and(|agreement| agreement.questions && !agreement.authority);
     // No sum of days gives different people. Whoever chose them keeps that measure, and is offered the question.
     let is_question = may_ask
         && question::COUNTED.contains(&query.measure)
         && matches!(query.when, When::Days(ref days) if days.len() > 1)
         && !tables.answers(&query)?
-        && Question::of(shelf, &query).is_some();
+        && Question::of(context, &query).is_some();
     let may_change_measure = !is_measure_new && !is_question;
     let is_measure_new = is_measure_new && !is_question;
     let asked = query.clone();
     let mut fitted =
         if has_no_subject { None } else { fit::fit(&tables, &query, may_change_measure)? };
     if let Some(fitted) = &mut fitted {
-        fitted
-            .dropped
-            .retain(|dropped| dropped.section != "estimate" || !visit.field("measure").is_empty());
+        fitted.dropped.retain(|dropped| {
+            dropped.section != "estimate" || !page_request.field("measure").is_empty()
+        });
         query = if is_measure_new { fitted.query.clone() } else { query.of(fitted.query.measure) };
         if query.when == When::Newest {
             query.when = fitted.query.when.clone();
         }
     }
-    let mut typed: Value = ["period", "against", "rival", "direction", "order", "show"]
-        .map(|name| (name, visit.field(name)))
-        .into_iter()
-        .collect();
-    // A link names its subjects by kind and code, and the form shows them as a reader would type them.
-    let parts = visit.field("of").split(';').map(str::trim);
-    let texts: Vec<String> = parts.take(SUBJECTS_MAX).map(|part| names.text_for(part)).collect();
-    typed["of"] =
-        if found.is_too_long { visit.field("of").into() } else { texts.join("; ").into() };
+    let typed = typed_fields(page_request, &names, found.is_too_long);
     let saved = names.lists.iter().map(|list| &list.name);
     let values = json!({
         "choices": offers::form(&tables, &query, fitted.as_ref(), may_ask)?, "typed": typed,
-        "form": { "path": "/explore", "fields": choices(visit).collect::<Vec<_>>() },
+        "form": { "path": "/explore", "fields": choices(page_request).collect::<Vec<_>>() },
         "subjects": query.subjects.iter().map(|subject| &subject.label).collect::<Vec<_>>(),
-        "list": names.lists.iter().find(|list| !list.is_territory && list.is_called(visit.field("of").trim())).map(|list| &list.name),
+        "list": names.lists.iter().find(|list| !list.is_territory && list.is_called(page_request.field("of").trim())).map(|list| &list.name),
         "is_of_all": query.subjects.is_empty() && query.axes == [EACH_PLACE],
         "unknown": found.unknown, "wrong_periods": found.wrong_periods, "is_too_long": found.is_too_long,
         "suggested": saved.chain(names.zones.iter().map(|zone| &zone.name)).take(200).collect::<Vec<_>>(),
@@ -186,19 +186,21 @@ fn draft(shelf: &Shelf<'_>) -> Result<Draft> {
         Brief { template: "explore.html", values, figures: Vec::new(), panels: Vec::new() };
     let mut is_lacking = true;
     if let Some(fitted) = &fitted {
-        let display = Display { order: visit.field("order"), show: visit.field("show") };
-        brief
-            .panels
-            .push(Panel { explorer: Vec::new(), ..table::panel(shelf, fitted, "view", display)? });
-        brief.values["difference"] = difference::describe(shelf, &fitted.view, &brief.panels[0])?;
-        brief.figures = table::totals(shelf, fitted)?;
+        let display =
+            Display { order: page_request.field("order"), show: page_request.field("show") };
+        brief.panels.push(Panel {
+            explorer: Vec::new(),
+            ..table::panel(context, fitted, "view", display)?
+        });
+        brief.values["difference"] = difference::describe(context, &fitted.view, &brief.panels[0])?;
+        brief.figures = table::totals(context, fitted)?;
         let is_changed = fitted
             .dropped
             .iter()
             .any(|dropped| dropped.section == "key" || dropped.code == "these_days");
         let unmet = (is_changed && !is_measure_new).then_some(&query);
         for (coarser, id) in nearest::nearest(&tables, fitted, unmet)?.iter().zip(NEAREST) {
-            brief.panels.push(table::panel(shelf, coarser, id, Display::default())?);
+            brief.panels.push(table::panel(context, coarser, id, Display::default())?);
         }
         // Figures of another kind are no answer, so those of the larger place stand beside them.
         let is_of_other_kind =
@@ -207,7 +209,7 @@ fn draft(shelf: &Shelf<'_>) -> Result<Draft> {
             && brief.panels.len() == 1
             && let Some(larger) = nearest::of_larger_place(&tables, &asked)?
         {
-            brief.panels.push(table::panel(shelf, &larger, NEAREST[0], Display::default())?);
+            brief.panels.push(table::panel(context, &larger, NEAREST[0], Display::default())?);
         }
         let subjects = &fitted.subjects;
         brief.values["fitted"] = json!({ "dropped": fitted.dropped, "unserved": subjects.unserved, "is_taken_apart": subjects.is_taken_apart,
@@ -225,16 +227,34 @@ fn draft(shelf: &Shelf<'_>) -> Result<Draft> {
             query.subjects.iter().any(|subject| subject.label.code == zone.name)
         };
         brief.values["awaited"] = json!(
-            names.zones.iter().find(is_chosen).and_then(|zone| brief::Coming::of_zone(shelf, zone))
+            names
+                .zones
+                .iter()
+                .find(is_chosen)
+                .and_then(|zone| brief::Coming::of_zone(context, zone))
         );
         if let Some(larger) = nearest::of_larger_place(&tables, &query)? {
-            brief.panels.push(table::panel(shelf, &larger, NEAREST[0], Display::default())?);
+            brief.panels.push(table::panel(context, &larger, NEAREST[0], Display::default())?);
         }
     }
-    let statement = Question::of(shelf, &query)
+    let statement = Question::of(context, &query)
         .filter(|_| may_ask && is_lacking)
         .map(|question| question.statement());
     Ok(Draft { brief, question: statement.map(|statement| (query, statement)) })
+}
+
+/// The fields of the form as the reader typed them.
+fn typed_fields(page_request: &PageRequest, names: &Names<'_, '_>, is_too_long: bool) -> Value {
+    let mut typed: Value = ["period", "against", "rival", "direction", "order", "show"]
+        .map(|name| (name, page_request.field(name)))
+        .into_iter()
+        .collect();
+    // A link names its subjects by kind and code, and the form shows them as a reader would type them.
+    let parts = page_request.field("of").split(';').map(str::trim);
+    let texts: Vec<String> = parts.take(SUBJECTS_MAX).map(|part| names.text_for(part)).collect();
+    typed["of"] =
+        if is_too_long { page_request.field("of").into() } else { texts.join("; ").into() };
+    typed
 }
 
 /// For a panel with hidden figures, the nearest view that hides none, or else one that hides less.
@@ -249,17 +269,17 @@ pub fn nearest_to(
     };
     let fitted = fit::estimated(tables, Query::read(tables.names, &field).0)?;
     let coarser = nearest::nearest(tables, &fitted, None)?.pop();
-    coarser.map(|view| table::panel(tables.shelf, &view, id, Display::default())).transpose()
+    coarser.map(|view| table::panel(tables.context, &view, id, Display::default())).transpose()
 }
 
 /// What each measure counts, and when its next figures come.
-pub async fn definitions(Extension(visit): Visiting) -> Answer {
-    let families = source::reading(&visit, |visit, source| {
-        let shelf = Shelf::new(visit, source)?;
+pub async fn definitions(Extension(page_request): RequestExtension) -> Answer {
+    let families = source::reading(&page_request, |page_request, source| {
+        let context = PageContext::new(page_request, source)?;
         let described = |measure: &&estimator::Measure| {
             let newest =
-                measure.measured_by().into_iter().find_map(|product| shelf.newest(product));
-            json!({ "name": measure.name, "is_published": newest.is_some(), "coming": newest.and_then(|release| brief::Coming::of(&shelf, &release.product)) })
+                measure.measured_by().into_iter().find_map(|product| context.newest(product));
+            json!({ "name": measure.name, "is_published": newest.is_some(), "coming": newest.and_then(|release| brief::Coming::of(&context, &release.product)) })
         };
         let family = |family: &brief::query::Family| json!({ "name": family.name, "measures": family.measures.iter().map(described).collect::<Vec<_>>() });
         Ok(FAMILIES.iter().map(family).collect::<Vec<_>>())

@@ -17,12 +17,14 @@ use publication::pools::is_pool;
 use reference::Level;
 use serde_json::json;
 
-use crate::brief::{self, Axis, Brief, DRAWN, Entry, Form, Label, Line, Panel, Pivot, Shelf, View};
+use crate::brief::{
+    self, Axis, Brief, DRAWN, Entry, Form, Label, Line, PageContext, Panel, Pivot, View,
+};
 use crate::cells::{Cell, PoolMembers};
 use crate::find;
 use crate::map::Map;
 use crate::page::Answer;
-use crate::visit::{Visiting, address};
+use crate::page_request::{RequestExtension, address};
 
 /// The people and the two ends of each kind of flow.
 const KINDS: [(&Measure, Dimension, Dimension); 4] = [
@@ -54,14 +56,14 @@ struct Slice {
     at: Vec<(Dimension, String)>,
 }
 
-pub async fn show(Extension(visit): Visiting) -> Answer<Response> {
-    brief::answer(&visit, describe).await
+pub async fn show(Extension(page_request): RequestExtension) -> Answer<Response> {
+    brief::answer(&page_request, describe).await
 }
 
-fn offers<'page>(shelf: &Shelf<'page>) -> Result<Vec<Offer<'page>>> {
+fn offers<'page>(context: &PageContext<'page>) -> Result<Vec<Offer<'page>>> {
     let mut offers = Vec::new();
     for (people, from, to) in KINDS {
-        let layouts = shelf.estimator.layouts(people, &shelf.when(), Basis::Adults)?;
+        let layouts = context.estimator.layouts(people, &context.when(), Basis::Adults)?;
         let Some((release, level)) = layouts.first().map(|layout| layout.release).zip(from.level())
         else {
             continue;
@@ -72,7 +74,7 @@ fn offers<'page>(shelf: &Shelf<'page>) -> Result<Vec<Offer<'page>>> {
             // An agreement may leave out all rows of a table.
             if ends.clone().count() == 2
                 && ends.clone().all(|it| [from, to].contains(it))
-                && shelf.estimator.publishes(layout)?
+                && context.estimator.publishes(layout)?
             {
                 slices.extend(slices_of(layout)?);
             }
@@ -105,7 +107,11 @@ fn slices_of(layout: &Layout<'_>) -> Result<Vec<Slice>> {
 
 /// The published flows, the largest first. They are trips if the pairs that have trips hold a fifth of the people, and else people:
 /// a ranking of the few pairs that have trips would leave out larger ones.
-fn flows<'page>(shelf: &Shelf<'page>, offer: &Offer<'_>, slice: &Slice) -> Result<View<'page>> {
+fn flows<'page>(
+    context: &PageContext<'page>,
+    offer: &Offer<'_>,
+    slice: &Slice,
+) -> Result<View<'page>> {
     let published = |measure| -> Result<View<'page>> {
         let request = Request::new(measure).during(When::Month(offer.release.period.parse()?));
         let request =
@@ -114,7 +120,7 @@ fn flows<'page>(shelf: &Shelf<'page>, offer: &Offer<'_>, slice: &Slice) -> Resul
             at: slice.at.clone(),
             ..Line::new(request, [offer.ends.0, offer.ends.1].map(Axis::Key))
         };
-        let mut view = View::of(shelf, [line])?;
+        let mut view = View::of(context, [line])?;
         view.entries.retain(|flow| flow.estimate.value().is_some());
         Ok(view)
     };
@@ -143,17 +149,18 @@ fn flows<'page>(shelf: &Shelf<'page>, offer: &Offer<'_>, slice: &Slice) -> Resul
     Ok(chosen)
 }
 
-fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
-    let (visit, gazetteer, offers) = (shelf.visit, &shelf.visit.portal.gazetteer, offers(shelf)?);
-    let typed = visit.field("place").trim();
-    let named = offers.iter().find(|it| it.ends.0.name() == visit.field("kind"));
+fn describe(context: &PageContext<'_>) -> Result<Option<Brief>> {
+    let (page_request, gazetteer, offers) =
+        (context.page_request, &context.page_request.portal.gazetteer, offers(context)?);
+    let typed = page_request.field("place").trim();
+    let named = offers.iter().find(|it| it.ends.0.name() == page_request.field("kind"));
     let mut brief = Brief {
         template: "flows.html",
         values: json!({}),
         figures: Vec::new(),
         panels: Vec::new(),
     };
-    let places = find::places(shelf, &[], typed);
+    let places = find::places(context, &[], typed);
     let within = |level: Level| {
         places.iter().find_map(|(key, code)| match key.level() {
             Some(Level::District) => gazetteer.district(code)?.within(level),
@@ -163,28 +170,33 @@ fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
     let fitting = || offers.iter().find(|it| within(it.level).is_some());
     let Some(offer) = named.or_else(fitting).or(offers.first()) else { return Ok(Some(brief)) };
     let focus = within(offer.level);
-    let slice =
-        offer.slices.iter().find(|it| it.code == visit.field("time")).unwrap_or(&offer.slices[0]);
-    let view = flows(shelf, offer, slice)?;
-    offer.add_presets(shelf, &view, focus, &mut brief)?;
+    let slice = offer
+        .slices
+        .iter()
+        .find(|it| it.code == page_request.field("time"))
+        .unwrap_or(&offer.slices[0]);
+    let view = flows(context, offer, slice)?;
+    offer.add_presets(context, &view, focus, &mut brief)?;
     let tab = |it: &Offer<'_>| {
-        let query = [("kind", it.ends.0.name()), ("place", typed), ("month", visit.field("month"))];
+        let query =
+            [("kind", it.ends.0.name()), ("place", typed), ("month", page_request.field("month"))];
         let link = address("/flows", query.into_iter().filter(|it| !it.1.is_empty()));
         json!({ "is_of_commuters": it.is_of_commuters(), "level": gazetteer.level(it.level), "link": link, "is_shown": it.ends == offer.ends })
     };
     let times = offer.slices.iter().map(|it| {
-        let labels: Vec<Label> = it.at.iter().map(|(key, code)| shelf.label(*key, code)).collect();
+        let labels: Vec<Label> =
+            it.at.iter().map(|(key, code)| context.label(*key, code)).collect();
         json!({ "code": it.code, "labels": labels })
     });
     let mut checked = None;
     if offer.release.properties().rows == Rows::Trips && focus.is_none() {
-        brief.panels.extend(checks::panels(shelf, &view.lines[0])?);
-        checked = checks::figures(shelf, &view)?;
+        brief.panels.extend(checks::panels(context, &view.lines[0])?);
+        checked = checks::figures(context, &view)?;
     }
     brief.values = json!({
         "tabs": offers.iter().map(tab).collect::<Vec<_>>(), "kind": offer.ends.0, "is_of_commuters": offer.is_of_commuters(),
         "times": times.collect::<Vec<_>>(), "time": slice.code, "checks": checked, "place": typed,
-        "focus": focus.map(|it| shelf.label(offer.ends.0, it)),
+        "focus": focus.map(|it| context.label(offer.ends.0, it)),
     });
     Ok(Some(brief))
 }
@@ -220,7 +232,7 @@ impl Offer<'_> {
     /// The largest flows of a view as figures, on a map, in a list and as a matrix; with `focus`, those of one place.
     fn add_presets<'page>(
         &self,
-        shelf: &Shelf<'page>,
+        context: &PageContext<'page>,
         view: &View<'page>,
         focus: Option<&str>,
         brief: &mut Brief,
@@ -231,7 +243,7 @@ impl Offer<'_> {
             let pivot =
                 Pivot { column_axis: (form == Form::Matrix).then_some(1), ..Pivot::default() };
             let mut panel = view.pivot(
-                shelf,
+                context,
                 Panel { id, form, measure, words, ..Panel::default() },
                 pivot,
                 flows.iter().copied(),
@@ -253,7 +265,7 @@ impl Offer<'_> {
         let drawn: Vec<&Entry<'_>> = between.clone().take(DRAWN).collect();
         let largest = drawn.iter().copied().find(|flow| !is_pool(flow.end()));
         // A two-way pair prints one figure in both directions, which is no finding about the way back.
-        let is_two_way = shelf
+        let is_two_way = context
             .source
             .readable
             .pools(self.release)?
@@ -276,7 +288,7 @@ impl Offer<'_> {
 
         let mut mapped = preset("flows", Form::Map, &drawn);
         let pools =
-            focus.map(|place| view.pools_around(shelf, place)).transpose()?.unwrap_or_default();
+            focus.map(|place| view.pools_around(context, place)).transpose()?.unwrap_or_default();
         let leaving = drawn.iter().filter(|flow| focus == Some(flow.start()));
         let partners: Vec<Cell> = leaving
             .map(|flow| Cell { code: flow.end().to_owned(), ..Cell::of(&flow.estimate) })
@@ -287,17 +299,17 @@ impl Offer<'_> {
             Map::of_partners(&partners, pools)
         };
         map.lines = mapped
-            .map(shelf, PoolMembers::default())
+            .map(context, PoolMembers::default())
             .map(|arrows| arrows.lines)
             .unwrap_or_default();
         map.chosen = focus.into_iter().map(str::to_owned).collect();
-        let kept = ["time", "month"].map(|field| (field, shelf.visit.field(field)));
+        let kept = ["time", "month"].map(|field| (field, context.page_request.field(field)));
         let link = address(
             "/flows",
             kept.into_iter().chain([("kind", self.ends.0.name()), ("place", "")]),
         );
         mapped.is_shortened = between.count() > DRAWN;
-        mapped.show_map(map.leading_to(Some(link)), &shelf.visit.portal.gazetteer);
+        mapped.show_map(map.leading_to(Some(link)), &context.page_request.portal.gazetteer);
         let ranked = Panel {
             also_from: vec![brief::origin(self.release)],
             ..preset("top_flows", Form::Ranked, &drawn)

@@ -15,7 +15,7 @@ use serde_json::{Value, json};
 
 use super::shown::paged;
 use crate::page::{Answer, HTML, Page, Refusal, attachment};
-use crate::visit::{Visit, Visiting};
+use crate::page_request::{PageRequest, RequestExtension};
 
 /// The cells of one table of a held release, and its change.
 #[derive(Default, Serialize)]
@@ -27,8 +27,8 @@ struct Total {
     before: i64,
 }
 
-pub async fn show(Extension(visit): Visiting) -> Answer {
-    let inbox = visit.acting(Act::Approve, |visit, run| {
+pub async fn show(Extension(page_request): RequestExtension) -> Answer {
+    let inbox = page_request.acting(Act::Approve, |page_request, run| {
         let lives = lives(&*run.history()?);
         let published: Vec<&Life> = lives.iter().rev().filter(|it| it.is_readable()).collect();
         // Proposals are priced under the policy files as they are now, as the next run will do.
@@ -45,8 +45,8 @@ pub async fn show(Extension(visit): Visiting) -> Answer {
         Ok(json!({
             "areas": super::area::approval::count(run.instance)?,
             "inbox": inbox, "evidence": evidence, "cap": cap, "effect": effect, "agreements": agreements, "briefs": briefs,
-            "published": paged(visit, &published),
-            "done": super::decision::Step::named(visit.field("done")),
+            "published": paged(page_request, &published),
+            "done": super::decision::Step::named(page_request.field("done")),
         }))
     });
     Ok(Page::new("inbox.html", inbox.await?))
@@ -61,19 +61,19 @@ fn evidence(run: &Run<'_>) -> Result<Value> {
     Ok(json!({ "found": found, "problem": current.problem.map(|it| it.to_string()) }))
 }
 
-pub async fn evidence_file(Extension(visit): Visiting) -> Answer<Response> {
-    let found = visit.acting(Act::Approve, |_, run| {
+pub async fn evidence_file(Extension(page_request): RequestExtension) -> Answer<Response> {
+    let found = page_request.acting(Act::Approve, |_, run| {
         super::policy::with_written(run, |run| Ok(run.evidence()?.found))
     });
     Ok(attachment("evidence.html", HTML, found.await?.ok_or_else(Refusal::not_found)?.html))
 }
 
-pub async fn review(Extension(visit): Visiting, Path(id): Path<String>) -> Answer {
-    let user = visit.login()?.user.clone();
-    let review = visit.acting(Act::Approve, move |visit, run| {
-        let officer = visit.portal.service.accounts().signed_in(&user).map_err(of_access)?;
+pub async fn review(Extension(page_request): RequestExtension, Path(id): Path<String>) -> Answer {
+    let user = page_request.login()?.user.clone();
+    let review = page_request.acting(Act::Approve, move |page_request, run| {
+        let officer = page_request.portal.service.accounts().signed_in(&user).map_err(of_access)?;
         let review = run.review(&id, &officer)?;
-        let mut shown = reviewed(visit, &review);
+        let mut shown = reviewed(page_request, &review);
         let refusal = run.check_not_outdated(&review.publication.manifest).err();
         shown["is_outdated"] = json!(refusal.is_some_and(|refusal| refusal.reason().is_some()));
         shown["evidence"] = super::policy::with_written(run, evidence)?;
@@ -82,7 +82,7 @@ pub async fn review(Extension(visit): Visiting, Path(id): Path<String>) -> Answe
     Ok(Page::new("review.html", review.await?))
 }
 
-fn reviewed(visit: &Visit, review: &Review) -> Value {
+fn reviewed(page_request: &PageRequest, review: &Review) -> Value {
     let (manifest, keys) = (&review.publication.manifest, &review.publication.sheet.keys);
     let mut rows = review.rows();
     let mut tables = BTreeMap::<String, Total>::new();
@@ -97,11 +97,11 @@ fn reviewed(visit: &Visit, review: &Review) -> Value {
     let shown = |row: &Compared| {
         let labels = keys.iter().zip(&row.labels).filter(|it| it.1 != ALL);
         let labels = labels.map(|(key, code)| {
-            json!({ "key": key.name(), "code": code, "name": visit.portal.gazetteer.name(*key, code) })
+            json!({ "key": key.name(), "code": code, "name": page_request.portal.gazetteer.name(*key, code) })
         });
         json!({ "labels": labels.collect::<Vec<_>>(), "value": row.people, "lo": row.lo, "hi": row.hi, "before": row.before })
     };
-    let page = paged(visit, &rows);
+    let page = paged(page_request, &rows);
     let previous = review.previous.as_ref().map(|it| &it.manifest);
     let before = |it: &Manifest| json!({ "id": it.id, "methods": manifest.method_change(it), "is_comparable": have_equal_days(it, manifest) });
     json!({

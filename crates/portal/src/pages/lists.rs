@@ -7,28 +7,28 @@ use axum::http::{Method, StatusCode};
 use axum::response::{IntoResponse, Redirect, Response};
 use serde_json::{Value, json};
 
-use crate::brief::{Shelf, Subject};
+use crate::brief::{PageContext, Subject};
 use crate::lists::SavedList;
 use crate::page::{Answer, Page, Refusal};
+use crate::page_request::{PageRequest, RequestExtension};
 use crate::source;
 use crate::subjects::{Kind, Names};
 use crate::visible::is_invisible;
-use crate::visit::{Visit, Visiting};
 
 const LISTS_MAX: usize = 100;
 const NAME_MAX: usize = 64;
 const MEMBERS_SHOWN: usize = 12;
 
-pub async fn show(Extension(visit): Visiting, method: Method) -> Answer<Response> {
-    source::reading(&visit, move |visit, source| {
-        let _alone = visit.portal.saving.lock().unwrap_or_else(PoisonError::into_inner);
-        let shelf = Shelf::new(visit, source)?;
-        let names = Names::new(&shelf)?;
-        let edited = names.lists.iter().find(|list| list.is_called(visit.field("edit")));
+pub async fn show(Extension(page_request): RequestExtension, method: Method) -> Answer<Response> {
+    source::reading(&page_request, move |page_request, source| {
+        let _alone = page_request.portal.saving.lock().unwrap_or_else(PoisonError::into_inner);
+        let context = PageContext::new(page_request, source)?;
+        let names = Names::new(&context)?;
+        let edited = names.lists.iter().find(|list| list.is_called(page_request.field("edit")));
         let texts = |list: &SavedList| -> Vec<String> { list.members.iter().map(|member| names.text_for(member)).collect() };
         let typed: Value = match edited.filter(|_| method != Method::POST) {
             Some(list) => json!({ "name": list.name, "members": texts(list).join("\n"), "kind": if list.is_territory { "territory" } else { "" } }),
-            None => ["name", "members", "kind"].map(|name| (name, visit.field(name))).into_iter().collect(),
+            None => ["name", "members", "kind"].map(|name| (name, page_request.field(name))).into_iter().collect(),
         };
         let listed = |list: &SavedList| {
             let first: Vec<String> = list.members.iter().take(MEMBERS_SHOWN).map(|member| names.text_for(member)).collect();
@@ -40,14 +40,14 @@ pub async fn show(Extension(visit): Visiting, method: Method) -> Answer<Response
             return Ok(page.into_response());
         }
         let mut lists = names.lists.clone();
-        lists.retain(|list| !list.is_called(visit.field("edit")));
-        if visit.field("step") != "delete" {
-            match list_of_form(visit, &names, &lists, &mut page.values["unknown"]) {
+        lists.retain(|list| !list.is_called(page_request.field("edit")));
+        if page_request.field("step") != "delete" {
+            match list_of_form(page_request, &names, &lists, &mut page.values["unknown"]) {
                 Ok(list) => lists.insert(0, list),
                 Err(text) => return Ok(page.refusing(Refusal::of(StatusCode::BAD_REQUEST, text)).into_response()),
             }
         }
-        SavedList::store(visit, &lists)?;
+        SavedList::store(page_request, &lists)?;
         Ok(Redirect::to("/lists").into_response())
     })
     .await
@@ -55,12 +55,12 @@ pub async fn show(Extension(visit): Visiting, method: Method) -> Answer<Response
 
 /// The list, or the text that says what is wrong with it. The members that name nothing are put into `unknown`.
 fn list_of_form(
-    visit: &Visit,
+    page_request: &PageRequest,
     names: &Names<'_, '_>,
     others: &[SavedList],
     unknown: &mut Value,
 ) -> Result<SavedList, &'static str> {
-    let name = visit.field("name").trim();
+    let name = page_request.field("name").trim();
     let is_plain = name.starts_with(char::is_alphanumeric)
         && !name.contains(|letter: char| is_invisible(letter) || ";+\"".contains(letter));
     if !is_plain || name.chars().count() > NAME_MAX {
@@ -69,7 +69,7 @@ fn list_of_form(
     if others.iter().any(|list| list.is_called(name)) || names.exactly(name).is_some() {
         return Err("lists.taken");
     }
-    let found = names.read(visit.field("members"));
+    let found = names.read(page_request.field("members"));
     *unknown = json!(found.unknown);
     // A saved territory is kept as its members, so that no list depends on another.
     let member = |subject: &Subject| {
@@ -79,7 +79,7 @@ fn list_of_form(
         saved.map_or_else(|| subject.label.token().to_owned(), |list| list.members.join("+"))
     };
     let members: Vec<String> = found.subjects.iter().map(member).collect();
-    let is_territory = visit.field("kind") == "territory";
+    let is_territory = page_request.field("kind") == "territory";
     let faults = [
         (others.len() >= LISTS_MAX, "lists.too_many"),
         (found.is_too_long, "lists.too_long"),

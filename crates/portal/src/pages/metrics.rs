@@ -7,13 +7,13 @@ use query::Current;
 use serde_json::{Value, json};
 
 use super::shown::{chosen, paged};
-use crate::visit::{Visit, address};
+use crate::page_request::{PageRequest, address};
 
 /// The rows of the metric that a request names; with `q`, those that have this code or name.
 ///
 /// # Errors
 /// A fault when the file differs from what was published.
-pub fn shown(visit: &Visit, product: &Current, release: &Manifest) -> Result<Value> {
+pub fn shown(page_request: &PageRequest, product: &Current, release: &Manifest) -> Result<Value> {
     let all = product.metrics(&release.period)?;
     let mut names: Vec<&str> = Vec::new();
     for it in &all {
@@ -21,10 +21,11 @@ pub fn shown(visit: &Visit, product: &Current, release: &Manifest) -> Result<Val
             names.push(it.name.as_str());
         }
     }
-    let (metric, q) = (chosen(&names, visit.field("metric"), ""), visit.field("q").trim());
+    let (metric, q) =
+        (chosen(&names, page_request.field("metric"), ""), page_request.field("q").trim());
     let name = |key: &str, code: &str| {
         let key = dimension::Dimension::named(key)?;
-        visit.portal.gazetteer.name(key, code)
+        page_request.portal.gazetteer.name(key, code)
     };
     let is_wanted = |of: &&Metric| {
         let mut texts = of.labels.iter().flat_map(|it| [Some(it.1.as_str()), name(&it.0, &it.1)]);
@@ -32,7 +33,7 @@ pub fn shown(visit: &Visit, product: &Current, release: &Manifest) -> Result<Val
     };
     let own = all.iter().filter(|it| it.name == metric).filter(is_wanted);
     let (published, hidden): (Vec<&Metric>, Vec<_>) = own.partition(|it| it.value.is_some());
-    let page = paged(visit, &published);
+    let page = paged(page_request, &published);
     let row = |of: &&Metric| {
         let labels = of.labels.iter().map(|(key, code)| {
             json!({ "key": key.as_str(), "code": code.as_str(), "name": name(key, code) })

@@ -18,7 +18,7 @@ use vault::instance::Instance;
 
 use super::shown::paged;
 use crate::page::{Answer, HTML, Page, Refusal, attachment};
-use crate::visit::Visiting;
+use crate::page_request::RequestExtension;
 
 /// The report of a load.
 struct Report {
@@ -62,29 +62,32 @@ impl Report {
     }
 }
 
-pub async fn show(Extension(visit): Visiting) -> Answer {
-    let values = visit.acting(Act::Health, |visit, run| {
+pub async fn show(Extension(page_request): RequestExtension) -> Answer {
+    let values = page_request.acting(Act::Health, |page_request, run| {
         let (status, reports) = (Status::read(run)?, Report::all(run.instance)?);
         let due = status.releases.iter().map(|it| (it.product, &it.period, it.standing()));
-        let loads = paged(visit, &reports);
+        let loads = paged(page_request, &reports);
         Ok(json!({
             "due": due.collect::<Vec<_>>(), "status": status,
             "loads": loads.rows.iter().map(Report::shown).collect::<Vec<_>>(), "page": loads.page, "pages": loads.pages,
-            "quarantine": (visit.portal.options.quarantine)(run.instance)?,
+            "quarantine": (page_request.portal.options.quarantine)(run.instance)?,
         }))
     });
     Ok(Page::new("operations.html", values.await?))
 }
 
-pub async fn load(Extension(visit): Visiting, Path(name): Path<String>) -> Answer {
-    let report = visit.acting(Act::Health, move |_, run| {
+pub async fn load(Extension(page_request): RequestExtension, Path(name): Path<String>) -> Answer {
+    let report = page_request.acting(Act::Health, move |_, run| {
         Ok(Report::named(run.instance, &name)?.map(|it| it.shown()))
     });
     Ok(Page::new("load.html", report.await?.ok_or_else(Refusal::not_found)?))
 }
 
-pub async fn report(Extension(visit): Visiting, Path(name): Path<String>) -> Answer<Response> {
-    let file = visit.acting(Act::Health, move |_, run| {
+pub async fn report(
+    Extension(page_request): RequestExtension,
+    Path(name): Path<String>,
+) -> Answer<Response> {
+    let file = page_request.acting(Act::Health, move |_, run| {
         let page = Report::named(run.instance, &name)?
             .and_then(|it| fs::read(it.path.with_extension("html")).ok());
         Ok(page.map(|it| attachment(&format!("ingest-{name}.html"), HTML, it)))

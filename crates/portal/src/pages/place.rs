@@ -20,11 +20,11 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 use super::explore;
-use crate::brief::{self, Brief, Label, Panel, Preset, Shelf, Subject, Tables, View};
+use crate::brief::{self, Brief, Label, PageContext, Panel, Preset, Subject, Tables, View};
 use crate::find;
 use crate::page::Answer;
+use crate::page_request::RequestExtension;
 use crate::subjects::Names;
-use crate::visit::Visiting;
 
 /// The fields that name the other places.
 const RIVALS: [&str; 4] = ["vs", "vs2", "vs3", "vs4"];
@@ -38,58 +38,58 @@ pub const FIGURES: [Preset<'_>; 5] = [
     everybody::RESIDENTS,
 ];
 
-pub async fn show(Extension(visit): Visiting) -> Answer<Response> {
-    brief::answer(&visit, describe).await
+pub async fn show(Extension(page_request): RequestExtension) -> Answer<Response> {
+    brief::answer(&page_request, describe).await
 }
 
-fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
-    let (visit, gazetteer) = (shelf.visit, &shelf.visit.portal.gazetteer);
-    let names = Names::new(shelf)?;
+fn describe(context: &PageContext<'_>) -> Result<Option<Brief>> {
+    let (page_request, gazetteer) = (context.page_request, &context.page_request.portal.gazetteer);
+    let names = Names::new(context)?;
     let zones = &names.zones;
     let is_known = |&(field, key): &(&str, Dimension)| match key.level() {
-        Some(level) => gazetteer.geography.position(level, visit.field(field)).is_some(),
-        None => zones.iter().any(|it| it.name == visit.field(field)),
+        Some(level) => gazetteer.geography.position(level, page_request.field(field)).is_some(),
+        None => zones.iter().any(|it| it.name == page_request.field(field)),
     };
     let fields =
         [("code", Dimension::PresentIn), ("lad", Dimension::PresentLad), ("zone", Dimension::Zone)];
     let by_code = fields
         .into_iter()
         .find(is_known)
-        .map(|(field, key)| (field, names.place(key, visit.field(field))));
+        .map(|(field, key)| (field, names.place(key, page_request.field(field))));
     let by_name =
-        || Some(("of", names.read(visit.field("of")).subjects.into_iter().find(is_place)?));
+        || Some(("of", names.read(page_request.field("of")).subjects.into_iter().find(is_place)?));
     let Some((field, first)) = by_code.or_else(by_name) else { return Ok(None) };
-    let (key, code, mut subjects) = (first.anchors[0].key, visit.field(field), vec![first]);
-    let unknown = add_rivals(shelf, &names, key, &mut subjects);
+    let (key, code, mut subjects) = (first.anchors[0].key, page_request.field(field), vec![first]);
+    let unknown = add_rivals(context, &names, key, &mut subjects);
     let zone = zones.iter().find(|it| key.is_zone() && it.name == code);
 
-    let tables = Tables::new(shelf, &names);
+    let tables = Tables::new(context, &names);
     let footfall = tables.view(&footfall::FOOTFALL, &subjects)?.unwrap_or_default();
-    let chosen = Tab::chosen(shelf, &subjects, &footfall);
+    let chosen = Tab::chosen(context, &subjects, &footfall);
     let mut brief = chosen.describe(&tables, &subjects, zone)?;
-    let table = visit.field("csv");
+    let table = page_request.field("csv");
     if !table.is_empty() && !brief.has(table) {
         brief.panels.extend(table_elsewhere(&tables, &subjects, zone, table)?);
     }
-    let hidden = leave_out_empty_panels(shelf, &mut brief);
+    let hidden = leave_out_empty_panels(context, &mut brief);
     let of_first = footfall.entries.first().filter(|_| footfall.lines[0].series.subject == 0);
     let release = of_first.map(|entry| entry.releases[0]);
     let unresolved =
-        release.and_then(|release| shelf.estimator.unresolved_place(release, key, code));
+        release.and_then(|release| context.estimator.unresolved_place(release, key, code));
     let larger = unresolved.as_ref().and_then(|place| place.larger_place.as_ref());
-    if chosen == Tab::Overview && visit.field("view") != "overview" {
+    if chosen == Tab::Overview && page_request.field("view") != "overview" {
         brief.values["implied"] = "view=overview&".into();
     }
     brief.values["place"] = json!({
-        "is_unresolved": unresolved.is_some(), "larger": larger.map(|code| shelf.label(Dimension::PresentLad, code)),
+        "is_unresolved": unresolved.is_some(), "larger": larger.map(|code| context.label(Dimension::PresentLad, code)),
         "field": field, "code": code, "rival_fields": RIVALS, "unknown": unknown,
         "subjects": subjects.iter().map(|it| &it.label).collect::<Vec<_>>(),
         "view": chosen, "hidden": hidden, "around": subjects[0].wider().map(|anchor| &anchor.label),
         "has_visitors": tables.view(&footfall::DIFFERENT, &subjects)?.is_some() || !footfall.lines.is_empty(),
         "level": key.level().map(|it| gazetteer.level(it)),
         "area": gazetteer.district(code).filter(|_| field == "code").map(|it| &it.area),
-        "flows": (!key.is_zone() && field != "of").then(|| shelf.link("/flows", ("place", code))),
-        "awaited": zone.filter(|_| brief.figures.is_empty()).and_then(|zone| brief::Coming::of_zone(shelf, zone)),
+        "flows": (!key.is_zone() && field != "of").then(|| context.link("/flows", ("place", code))),
+        "awaited": zone.filter(|_| brief.figures.is_empty()).and_then(|zone| brief::Coming::of_zone(context, zone)),
     });
     Ok(Some(brief))
 }
@@ -104,13 +104,14 @@ enum Tab {
 }
 
 impl Tab {
-    fn chosen(shelf: &Shelf<'_>, subjects: &[Subject], footfall: &View<'_>) -> Self {
-        let (visit, is_single) = (shelf.visit, subjects.len() == 1);
-        let has_time = ["hour", "day_type"].iter().any(|name| !visit.field(name).is_empty());
+    fn chosen(context: &PageContext<'_>, subjects: &[Subject], footfall: &View<'_>) -> Self {
+        let (page_request, is_single) = (context.page_request, subjects.len() == 1);
+        let has_time = ["hour", "day_type"].iter().any(|name| !page_request.field(name).is_empty());
         // A file whose address names no view has the details.
-        let is_file = brief::wants_document(visit) || brief::wants_all_numbers(visit);
-        let has_visitors = visit.field("hour").is_empty() && footfall.published().next().is_some();
-        match serde_json::from_value(visit.field("view").into()).ok() {
+        let is_file = brief::wants_document(page_request) || brief::wants_all_numbers(page_request);
+        let has_visitors =
+            page_request.field("hour").is_empty() && footfall.published().next().is_some();
+        match serde_json::from_value(page_request.field("view").into()).ok() {
             Some(Self::Overview) if is_single => Self::Overview,
             None if is_single && !has_time && !is_file => Self::Overview,
             None | Some(Self::Overview) if has_visitors => Self::Visitors,
@@ -168,9 +169,11 @@ fn table_elsewhere(
 }
 
 /// Returns their names, for one sentence in their place. Files of data keep them, and a map has its outlines to show.
-fn leave_out_empty_panels(shelf: &Shelf<'_>, brief: &mut Brief) -> Vec<&'static str> {
+fn leave_out_empty_panels(context: &PageContext<'_>, brief: &mut Brief) -> Vec<&'static str> {
     let is_empty = |panel: &mut Panel| {
-        !panel.has_figure() && panel.shown_map.is_none() && !brief::wants_all_numbers(shelf.visit)
+        !panel.has_figure()
+            && panel.shown_map.is_none()
+            && !brief::wants_all_numbers(context.page_request)
     };
     brief.panels.extract_if(.., is_empty).map(|panel| panel.id).collect()
 }
@@ -181,17 +184,19 @@ fn is_place(subject: &Subject) -> bool {
 
 /// Adds the other places that a request names, each once; returns the texts that name none.
 fn add_rivals<'page>(
-    shelf: &Shelf<'page>,
+    context: &PageContext<'page>,
     names: &Names<'_, '_>,
     kind: Dimension,
     subjects: &mut Vec<Subject>,
 ) -> Vec<&'page str> {
     let mut unknown = Vec::new();
-    for typed in
-        RIVALS.map(|it| shelf.visit.field(it).trim()).into_iter().filter(|it| !it.is_empty())
+    for typed in RIVALS
+        .map(|it| context.page_request.field(it).trim())
+        .into_iter()
+        .filter(|it| !it.is_empty())
     {
         // Of several places, that with this code, or else one of the page's kind.
-        let found = find::places(shelf, &names.zones, typed)
+        let found = find::places(context, &names.zones, typed)
             .into_iter()
             .min_by_key(|(key, code)| (code != typed, *key != kind));
         let by_name = names.read(typed).subjects.into_iter().find(is_place);
@@ -218,7 +223,7 @@ pub fn figures<'page>(
     let mut all = Vec::new();
     for preset in presets {
         if let Some(view) = tables.view(preset, subjects)? {
-            all.push((view.panel(tables.shelf, view.blank(preset.id, preset.form)), view));
+            all.push((view.panel(tables.context, view.blank(preset.id, preset.form)), view));
         }
     }
     all.sort_by_key(|(_, view)| subjects.len() - view.lines.len());
@@ -227,10 +232,10 @@ pub fn figures<'page>(
 }
 
 /// How each subject's answer has changed.
-pub fn changes(shelf: &Shelf<'_>, figures: &View<'_>) -> Result<Vec<Value>> {
+pub fn changes(context: &PageContext<'_>, figures: &View<'_>) -> Result<Vec<Value>> {
     let mut changes = vec![Value::Null; 1 + RIVALS.len()];
     for line in &figures.lines {
-        changes[line.series.subject] = shelf.change(line)?;
+        changes[line.series.subject] = context.change(line)?;
     }
     Ok(changes)
 }

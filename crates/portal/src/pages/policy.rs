@@ -11,7 +11,7 @@ use serde_json::json;
 
 use super::shown::paged;
 use crate::page::{Answer, Page};
-use crate::visit::Visiting;
+use crate::page_request::RequestExtension;
 
 /// Does work under the policy files as they are written now, which may differ from those that the server read.
 ///
@@ -26,10 +26,10 @@ pub fn with_written<T>(run: &Run<'_>, work: impl FnOnce(&Run<'_>) -> Result<T>) 
     work(&Run { clock: run.clock, ..Run::new(run.instance, &policy, program)? })
 }
 
-pub async fn show(Extension(visit): Visiting) -> Answer {
-    let values = visit.acting(Act::Approve, |visit, served| {
+pub async fn show(Extension(page_request): RequestExtension) -> Answer {
+    let values = page_request.acting(Act::Approve, |page_request, served| {
         with_written(served, |run| {
-            let month = Period::of(run.instance.zone().to_datetime(visit.now()).date());
+            let month = Period::of(run.instance.zone().to_datetime(page_request.now()).date());
             Ok(json!({
                 "difference": run.policy_difference()?, "effect": run.policy_effect()?,
                 "explained": explain(run.policy, month)?,
@@ -40,8 +40,8 @@ pub async fn show(Extension(visit): Visiting) -> Answer {
     Ok(Page::new("policy.html", values.await?))
 }
 
-pub async fn budget(Extension(visit): Visiting) -> Answer {
-    let values = visit.acting(Act::Approve, |visit, run| {
+pub async fn budget(Extension(page_request): RequestExtension) -> Answer {
+    let values = page_request.acting(Act::Approve, |page_request, run| {
         let history = run.history()?;
         let month = |period: &String| {
             let products = history.spending(period, |it| !it.subject.is_question()).most(None).rho;
@@ -56,24 +56,24 @@ pub async fn budget(Extension(visit): Visiting) -> Answer {
             _ => None,
         });
         Ok(json!({
-            "cap": run.policy.caps.rho.to_string(), "charges": paged(visit, &charges.collect::<Vec<_>>()),
+            "cap": run.policy.caps.rho.to_string(), "charges": paged(page_request, &charges.collect::<Vec<_>>()),
             "months": history.periods().iter().rev().map(month).collect::<Vec<_>>(),
         }))
     });
     Ok(Page::new("budget.html", values.await?))
 }
 
-pub async fn requests(Extension(visit): Visiting) -> Answer {
-    let values = visit.acting(Act::Approve, |visit, run| {
+pub async fn requests(Extension(page_request): RequestExtension) -> Answer {
+    let values = page_request.acting(Act::Approve, |page_request, run| {
         let mut all = vault::requests::list(run.instance)?;
         all.reverse();
-        Ok(json!({ "requests": paged(visit, &all) }))
+        Ok(json!({ "requests": paged(page_request, &all) }))
     });
     Ok(Page::new("requests.html", values.await?))
 }
 
-pub async fn freeze(Extension(visit): Visiting) -> Answer {
-    let values = visit.acting(Act::Approve, |_, run| {
+pub async fn freeze(Extension(page_request): RequestExtension) -> Answer {
+    let values = page_request.acting(Act::Approve, |_, run| {
         let history = run.history()?;
         let decisions = history.decisions();
         let frozen = decisions.frozen().map(|it| {

@@ -19,9 +19,9 @@ use crate::cells::{self, Cell, Fixed, wanted};
 use crate::gazetteer::Gazetteer;
 use crate::map::Map;
 use crate::page::{Answer, Page, Refusal};
+use crate::page_request::{PageRequest, RequestExtension, address};
 use crate::source;
 use crate::time::{Time, release_of};
-use crate::visit::{Visit, Visiting, address};
 
 /// A key with more values than this is typed instead of chosen from a list.
 const CHOICES: usize = 400;
@@ -36,19 +36,19 @@ pub fn listed(products: &[Current]) -> Vec<Value> {
     products.iter().map(one).collect()
 }
 
-pub async fn list(Extension(visit): Visiting) -> Answer {
-    let values = source::reading(&visit, |_, source| {
+pub async fn list(Extension(page_request): RequestExtension) -> Answer {
+    let values = source::reading(&page_request, |_, source| {
         Ok(json!({ "products": listed(&source.readable.products), "notices": source.notices }))
     });
     Ok(Page::new("products.html", values.await?))
 }
 
-pub async fn show(Extension(visit): Visiting, Path(name): Path<String>) -> Answer {
-    let page = source::reading(&visit, move |visit, source| {
+pub async fn show(Extension(page_request): RequestExtension, Path(name): Path<String>) -> Answer {
+    let page = source::reading(&page_request, move |page_request, source| {
         let (partner, mut notices) = (&source.partner, source.notices.clone());
         if source.is_recorded {
             // A product outside the agreement is refused, with the reason.
-            visit
+            page_request
                 .portal
                 .service
                 .run()
@@ -57,16 +57,16 @@ pub async fn show(Extension(visit): Visiting, Path(name): Path<String>) -> Answe
         let Some(product) = source.readable.products.iter().find(|it| it.product == name) else {
             return Ok(None);
         };
-        let Some(release) = release_of(visit, product) else { return Ok(None) };
+        let Some(release) = release_of(page_request, product) else { return Ok(None) };
         notices.retain(|it| it.product == name && it.period >= release.period);
         let mut values = json!({
             "notices": notices, "is_authority": partner.authority.is_some(),
             "product": listed(std::slice::from_ref(product)).pop(),
-            "release": shown::release(visit, partner, release),
+            "release": shown::release(page_request, partner, release),
             "has_metrics": release.files.contains_key(Metrics::FILE),
         });
-        if !visit.field("metric").is_empty() {
-            values["metrics"] = super::metrics::shown(visit, product, release)?;
+        if !page_request.field("metric").is_empty() {
+            values["metrics"] = super::metrics::shown(page_request, product, release)?;
             values["is_of_customers"] =
                 json!(release.properties().people != People::SimsFromAbroad);
             return Ok(Some(Page::new("metrics.html", values)));
@@ -78,12 +78,13 @@ pub async fn show(Extension(visit): Visiting, Path(name): Path<String>) -> Answe
                 tables.push(table);
             }
         }
-        let named = tables.iter().find(|it| it.name == visit.field("table"));
+        let named = tables.iter().find(|it| it.name == page_request.field("table"));
         let table = named.or_else(|| tables.iter().min_by_key(|it| order(it)));
         let described = |it: &Table| json!({ "name": it.name, "keys": it.keys, "is_remainder": shown::is_remainder(it) });
         values["tables"] = tables.iter().map(described).collect();
         let estimator = Estimator::new(&source.readable)?;
-        values["cut"] = table.map(|it| cut(visit, &estimator, release, it)).transpose()?.into();
+        values["cut"] =
+            table.map(|it| cut(page_request, &estimator, release, it)).transpose()?.into();
         Ok(Some(Page::new("product.html", values)))
     });
     page.await?.ok_or_else(Refusal::not_found)
@@ -100,22 +101,22 @@ type Key = (Dimension, Vec<String>);
 
 /// One measure of a table along one key.
 fn cut(
-    visit: &Visit,
+    page_request: &PageRequest,
     estimator: &Estimator<'_>,
     release: &Manifest,
     table: &Table,
 ) -> Result<Value> {
-    let gazetteer = &visit.portal.gazetteer;
+    let gazetteer = &page_request.portal.gazetteer;
     let keys = table.keys.iter().map(|it| Ok((*it, table.values(*it)?)));
     let mut keys: Vec<Key> = keys.collect::<Result<_>>()?;
-    let named = keys.iter().find(|it| it.0.name() == visit.field("by"));
+    let named = keys.iter().find(|it| it.0.name() == page_request.field("by"));
     let widest = || keys.iter().rev().max_by_key(|it| (it.0.level().is_some(), it.1.len()));
     let by = named.or_else(widest).map(|it| it.0);
     keys.retain(|it| Some(it.0) != by);
-    let values = values(visit, table, &keys)?;
+    let values = values(page_request, table, &keys)?;
     let fixed: Vec<(Dimension, &str)> = values.iter().map(|it| (it.0, it.1.as_str())).collect();
     let measures = cells::measures(table)?;
-    let measure = chosen(&measures, visit.field("measure"), "");
+    let measure = chosen(&measures, page_request.field("measure"), "");
     let mut cells = cells::cut(table, (by, measure), &wanted(&fixed))?;
     let level =
         by.and_then(Dimension::level).filter(|it| ![Level::Sector, Level::Country].contains(it));
@@ -131,7 +132,7 @@ fn cut(
     }
     let whole = Paged { rows: &cells[..], page: 1, pages: 1 };
     let Paged { rows, page, pages } =
-        if by.is_some_and(is_series) { whole } else { paged(visit, &cells) };
+        if by.is_some_and(is_series) { whole } else { paged(page_request, &cells) };
     let mut shown = shown::cut(gazetteer, &release.product, (by, measure), rows);
     shown["has_estimates"] = estimates.is_some().into();
     shown["estimated"] = estimates
@@ -179,10 +180,14 @@ fn with_estimate(cell: Cell, estimates: &ColumnEstimates, fixed: &Fixed<'_>) -> 
 }
 
 /// The value of each key: that of the request, or else a weekday's evening, or else that of the largest cell.
-fn values(visit: &Visit, table: &Table, keys: &[Key]) -> Result<Vec<(Dimension, String)>> {
-    let (time, mut values) = (Time::of(visit), Vec::new());
+fn values(
+    page_request: &PageRequest,
+    table: &Table,
+    keys: &[Key],
+) -> Result<Vec<(Dimension, String)>> {
+    let (time, mut values) = (Time::of(page_request), Vec::new());
     for (key, labels) in keys {
-        let typed = visit.field(key.name()).trim();
+        let typed = page_request.field(key.name()).trim();
         let listed = labels.iter().find(|it| *it == typed);
         let listed = listed.or_else(|| labels.iter().find(|it| it.eq_ignore_ascii_case(typed)));
         // A value that was typed stays, even if the table does not have it.

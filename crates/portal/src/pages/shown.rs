@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 
 use crate::cells::Cell;
 use crate::gazetteer::Gazetteer;
-use crate::visit::Visit;
+use crate::page_request::PageRequest;
 
 /// The rows of one page of a list.
 pub const ROWS: usize = 25;
@@ -26,9 +26,9 @@ pub struct Paged<'all, T> {
 }
 
 /// The page of a list that a request names.
-pub fn paged<'all, T>(visit: &Visit, all: &'all [T]) -> Paged<'all, T> {
+pub fn paged<'all, T>(page_request: &PageRequest, all: &'all [T]) -> Paged<'all, T> {
     let pages = all.len().div_ceil(ROWS).max(1);
-    let page = visit.field("page").parse().unwrap_or(1).clamp(1, pages);
+    let page = page_request.field("page").parse().unwrap_or(1).clamp(1, pages);
     Paged { rows: all.chunks(ROWS).nth(page - 1).unwrap_or_default(), page, pages }
 }
 
@@ -119,12 +119,12 @@ pub fn days(release: &Manifest) -> Option<Value> {
 }
 
 /// What citation, licence, downloads and the account of the protection need.
-pub fn release(visit: &Visit, partner: &Partner, of: &Manifest) -> Value {
-    let service = visit.portal.service;
+pub fn release(page_request: &PageRequest, partner: &Partner, of: &Manifest) -> Value {
+    let service = page_request.portal.service;
     // Files, and the number of hidden cells, are about all places and all tables.
     let is_twin = of.files.is_empty();
     let is_whole = !is_twin && service.run().allow_files(partner).is_ok();
-    let agreement = visit.login.as_ref().and_then(|it| service.agreement(&it.user));
+    let agreement = page_request.login.as_ref().and_then(|it| service.agreement(&it.user));
     json!({
         "id": of.id, "product": of.product, "period": of.period, "created": of.measured_on(),
         "days": days(of),
@@ -133,8 +133,8 @@ pub fn release(visit: &Visit, partner: &Partner, of: &Manifest) -> Value {
         "delta": of.epsilon_delta, "coverage": of.coverage,
         "cells": is_whole.then(|| [of.cells_released, of.cells_measured()]),
         "files": is_whole.then(|| service.files_for(partner, |id| id == of.id).ok()?.remove(&of.id)),
-        "exports": super::downloads::licence(visit).map(|_| super::downloads::exports(of)),
+        "exports": super::downloads::licence(page_request).map(|_| super::downloads::exports(of)),
         "agreement": agreement.map(|it| json!({ "purposes": it.purposes, "expires": it.expires, "licence": it.terms.licence })),
-        "has_twin": visit.portal.options.twin.is_some(),
+        "has_twin": page_request.portal.options.twin.is_some(),
     })
 }

@@ -11,12 +11,12 @@ use serde_json::json;
 
 use super::place::{changes, figures};
 use crate::brief::Axis::{self, Key};
-use crate::brief::{self, Anchor, Brief, Form, Panel, Preset, Shelf, Subject, Tables};
+use crate::brief::{self, Anchor, Brief, Form, PageContext, Panel, Preset, Subject, Tables};
 use crate::cells::PoolMembers;
 use crate::find;
 use crate::page::Answer;
+use crate::page_request::RequestExtension;
 use crate::subjects::Names;
-use crate::visit::Visiting;
 
 pub const AUDIENCE: Preset<'_> =
     Preset { id: "audience", measures: &[&measure::AUDIENCE], ..Preset::PEOPLE };
@@ -72,28 +72,29 @@ const OTHER_SITES: Preset<'_> = Preset {
     ..PROFILE
 };
 
-pub async fn show(Extension(visit): Visiting) -> Answer<Response> {
-    brief::answer(&visit, describe).await
+pub async fn show(Extension(page_request): RequestExtension) -> Answer<Response> {
+    brief::answer(&page_request, describe).await
 }
 
-fn subject(shelf: &Shelf<'_>, domain: &str, category: &str) -> Subject {
+fn subject(context: &PageContext<'_>, domain: &str, category: &str) -> Subject {
     let anchors = [(Dimension::Site, domain, false), (Dimension::Category, category, true)];
     let anchors =
-        anchors.map(|(key, code, is_wider)| Anchor { is_wider, ..Anchor::new(shelf, key, code) });
-    Subject { label: shelf.label(Dimension::Site, domain), anchors: anchors.into() }
+        anchors.map(|(key, code, is_wider)| Anchor { is_wider, ..Anchor::new(context, key, code) });
+    Subject { label: context.label(Dimension::Site, domain), anchors: anchors.into() }
 }
 
-fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
-    let (domain, typed) = (shelf.visit.field("domain"), shelf.visit.field("vs").trim());
-    let Some(site) = find::sites(shelf, domain).into_iter().find(|it| it.domain == domain) else {
+fn describe(context: &PageContext<'_>) -> Result<Option<Brief>> {
+    let (domain, typed) =
+        (context.page_request.field("domain"), context.page_request.field("vs").trim());
+    let Some(site) = find::sites(context, domain).into_iter().find(|it| it.domain == domain) else {
         return Ok(None);
     };
     let sites: Vec<_> =
-        [site].into_iter().chain(find::sites(shelf, typed).first().copied()).collect();
+        [site].into_iter().chain(find::sites(context, typed).first().copied()).collect();
     let subjects: Vec<Subject> =
-        sites.iter().map(|it| subject(shelf, &it.domain, &it.category)).collect();
-    let names = Names::new(shelf)?;
-    let tables = &Tables::new(shelf, &names);
+        sites.iter().map(|it| subject(context, &it.domain, &it.category)).collect();
+    let names = Names::new(context)?;
+    let tables = &Tables::new(context, &names);
     let (figures, main) = figures(tables, &FIGURES, &subjects)?;
     let mut answers = Vec::new();
     for preset in &PANELS {
@@ -118,18 +119,18 @@ fn describe(shelf: &Shelf<'_>) -> Result<Option<Brief>> {
     let mut lacking: Vec<&str> =
         answers.iter().filter(|it| it.1.is_none()).map(|it| it.0).collect();
     lacking.dedup();
-    let panels = answers.into_iter().filter_map(|it| it.1).chain(shelf.trend(&main)?).collect();
-    let mut rivals = super::audience::ranking::rivals(shelf, &sites)?;
+    let panels = answers.into_iter().filter_map(|it| it.1).chain(context.trend(&main)?).collect();
+    let mut rivals = super::audience::ranking::rivals(context, &sites)?;
     for rival in &mut rivals {
         if let Some(view) =
-            tables.view(&AUDIENCE, &[subject(shelf, &rival.code, &rival.category)])?
+            tables.view(&AUDIENCE, &[subject(context, &rival.code, &rival.category)])?
         {
-            rival.change = shelf.change(&view.lines[0])?;
+            rival.change = context.change(&view.lines[0])?;
         }
     }
     let values = json!({
         "vs": typed, "lacking": lacking,
-        "subjects": subjects.iter().map(|it| &it.label).collect::<Vec<_>>(), "changes": changes(shelf, &main)?,
+        "subjects": subjects.iter().map(|it| &it.label).collect::<Vec<_>>(), "changes": changes(context, &main)?,
         "category": site.category, "rivals": rivals,
     });
     Ok(Some(Brief { template: "brief.html", values, figures, panels }))
@@ -161,11 +162,11 @@ fn or_of_categories(
 
 /// Where the users of one site stay.
 fn map(tables: &Tables<'_, '_>, subject: &[Subject]) -> Result<Option<Panel>> {
-    let shelf = tables.shelf;
+    let context = tables.context;
     let Some(mut panel) = or_of_categories(tables, &MAP, subject)? else { return Ok(None) };
     let map = panel
-        .map(shelf, PoolMembers::default())
-        .map(|map| map.shown(&shelf.visit.portal.gazetteer));
+        .map(context, PoolMembers::default())
+        .map(|map| map.shown(&context.page_request.portal.gazetteer));
     panel.more = map.into();
     Ok(panel.more.is_object().then_some(panel))
 }

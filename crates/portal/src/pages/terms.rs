@@ -6,7 +6,7 @@ use engine::run::{Run, agreements};
 use serde_json::{Value, json};
 
 use crate::page::{Answer, Page};
-use crate::visit::Visiting;
+use crate::page_request::RequestExtension;
 
 /// The values of the sentences.
 pub fn of(run: &Run<'_>, own: &Agreement) -> Value {
@@ -33,15 +33,15 @@ pub fn of(run: &Run<'_>, own: &Agreement) -> Value {
 }
 
 /// Every agreement on file, for officers.
-pub async fn list(Extension(visit): Visiting) -> Answer {
-    let all = visit.acting(Act::Approve, |visit, run| {
+pub async fn list(Extension(page_request): RequestExtension) -> Answer {
+    let all = page_request.acting(Act::Approve, |page_request, run| {
         let mut all = Vec::new();
         for checked in agreements(run.instance, run.policy)? {
             let own = checked.agreement.as_ref().ok();
             all.push(json!({
                 "partner": checked.file.file_stem().map(|it| it.to_string_lossy()), "terms": own.map(|it| of(run, it)),
                 "missing": own.map(|it| run.approvals_missing(it)).transpose()?,
-                "problem": checked.wrong(visit.today()).map(|it| it.what().to_owned()),
+                "problem": checked.wrong(page_request.today()).map(|it| it.what().to_owned()),
             }));
         }
         Ok(all)

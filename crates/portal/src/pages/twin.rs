@@ -6,14 +6,14 @@ use error::Result;
 use serde_json::json;
 
 use crate::page::{Answer, CSV, Page, Refusal, attachment};
+use crate::page_request::RequestExtension;
 use crate::twin;
-use crate::visit::Visiting;
 
 /// The rows of a file that the page shows.
 const ROWS: usize = 8;
 
-pub async fn show(Extension(visit): Visiting) -> Answer {
-    let twin = twin::with(&visit, |twin, kept| {
+pub async fn show(Extension(page_request): RequestExtension) -> Answer {
+    let twin = twin::with(&page_request, |twin, kept| {
         let shown = |name: &str| {
             let text = twin.sample(kept, name)?;
             let mut reader =
@@ -29,9 +29,9 @@ pub async fn show(Extension(visit): Visiting) -> Answer {
     Ok(Page::new("twin.html", json!({ "twin": twin.await? })))
 }
 
-pub async fn download(Extension(visit): Visiting) -> Answer<Response> {
-    let name = visit.field("file").to_owned();
-    let file = twin::with(&visit, move |twin, kept| {
+pub async fn download(Extension(page_request): RequestExtension) -> Answer<Response> {
+    let name = page_request.field("file").to_owned();
+    let file = twin::with(&page_request, move |twin, kept| {
         let text = twin.files().find(|it| *it == name).map(|it| twin.sample(kept, it));
         Ok(text
             .transpose()?

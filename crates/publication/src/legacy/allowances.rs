@@ -1,11 +1,11 @@
 //! The allowances with which figures of methods 3 and 4 were published. They are empirical, and no 95 % intervals.
 
 use super::{Share, is_between_places, method_2};
+use crate::accuracy::range::{Allowance, Bin, METHOD_WITH_ABSENCES, Scope};
 use crate::dimension::bands::STAYERS;
 use crate::dimension::{Dimension, dayparts};
-use crate::estimate::{Estimate, Ratio};
-use crate::range::{Allowance, Bin, METHOD_WITH_ABSENCES, Scope};
-use crate::view::{Measure, View};
+use crate::language::estimate::{Estimate, Ratio};
+use crate::language::view::{Measure, View};
 
 /// The share by which a small place may be off because its masts serve its neighbours too.
 const MISPLACED: f64 = 0.25;

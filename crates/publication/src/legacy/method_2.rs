@@ -1,9 +1,9 @@
 //! The allowances with which figures of method 2 were published. Stored answers stay identical, so these never change.
 
 use super::{Share, is_between_places};
+use crate::accuracy::range::Bin;
 use crate::dimension::Dimension as D;
-use crate::range::Bin;
-use crate::view::{Measure, View};
+use crate::language::view::{Measure, View};
 
 /// How far the truth may lie below a figure, and above it.
 pub(super) fn shares(view: View, measure: Option<Measure>, bin: Bin<'_>) -> (Share, Option<Share>) {

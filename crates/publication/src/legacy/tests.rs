@@ -1,7 +1,7 @@
 use std::fmt::Write;
 
+use crate::accuracy::range::{Allowance, Scope};
 use crate::dimension::Dimension as D;
-use crate::range::{Allowance, Scope};
 use crate::{Estimate, Measure, View};
 
 const CELLS: [&[(D, &str)]; 12] = [

@@ -11,10 +11,10 @@ use planning::plan::crowd::{AGES, CELL, CrowdCell, CrowdTable, build_up};
 use publication::crowd::Recaptures;
 use publication::dimension::Dimension;
 use publication::{Publication, Ratio, Row, Sheet, Words};
+use support::float;
 
 use super::counts::{EventCounts, LOST_SHARE_HIDING, clock};
 use super::request::EventRequest;
-use crate::answer::float;
 
 /// The cells of one day.
 pub struct DayTables<'answer> {
@@ -51,7 +51,7 @@ impl<'answer> DayTables<'answer> {
     fn threshold(&self, table: CrowdTable) -> f64 {
         let record =
             self.answer.manifest.marginals.iter().find(|record| record.name == table.name());
-        record.map_or(0.0, |record| float(record.threshold.try_into().unwrap_or(i64::MAX)))
+        record.map_or(0.0, |record| float(record.threshold))
     }
 
     /// The people of a cell, published or not. Small groups are far more often near none than near the threshold.

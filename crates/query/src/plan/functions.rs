@@ -58,7 +58,7 @@ impl ScalarUDFImpl for Edge {
 }
 
 /// Supplies the values of `dp_cost` and `dp_budget`.
-pub trait Told {
+pub trait BudgetFunctions {
     /// What a statement would cost now, in words.
     ///
     /// # Errors
@@ -80,7 +80,7 @@ pub struct Values {
     budget: Option<String>,
 }
 
-impl Told for Values {
+impl BudgetFunctions for Values {
     fn cost(&self, sql: &str) -> Result<String> {
         self.costs.get(sql).cloned().ok_or_else(missing)
     }
@@ -98,7 +98,7 @@ fn missing() -> Error {
 ///
 /// # Errors
 /// As [`filled`].
-pub fn told(plan: LogicalPlan, session: &dyn Told) -> Result<Values> {
+pub fn told(plan: LogicalPlan, session: &dyn BudgetFunctions) -> Result<Values> {
     let asked = Asked { session, values: RefCell::default() };
     filled(plan, &asked)?;
     Ok(asked.values.into_inner())
@@ -106,11 +106,11 @@ pub fn told(plan: LogicalPlan, session: &dyn Told) -> Result<Values> {
 
 /// Asks the session and records its replies.
 struct Asked<'session> {
-    session: &'session dyn Told,
+    session: &'session dyn BudgetFunctions,
     values: RefCell<Values>,
 }
 
-impl Told for Asked<'_> {
+impl BudgetFunctions for Asked<'_> {
     fn cost(&self, sql: &str) -> Result<String> {
         let cost = self.session.cost(sql)?;
         self.values.borrow_mut().costs.insert(sql.to_owned(), cost.clone());
@@ -179,7 +179,7 @@ pub fn known() -> Vec<ScalarUDF> {
 ///
 /// # Errors
 /// `Q02` if the argument of a cost is not text; any error from `told`.
-pub fn filled(plan: LogicalPlan, told: &dyn Told) -> Result<LogicalPlan> {
+pub fn filled(plan: LogicalPlan, told: &dyn BudgetFunctions) -> Result<LogicalPlan> {
     let value = |expression: Expr| {
         let Expr::ScalarFunction(ScalarFunction { func, args }) = &expression else {
             return Ok(Transformed::no(expression));

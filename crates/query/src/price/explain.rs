@@ -16,6 +16,7 @@ use crate::error::{Error, Result};
 use crate::price::priced_question::Planned;
 use crate::schema::view;
 use planning::forecast::{Forecast, half_width};
+use support::thousands;
 
 /// The cost of a question at one accuracy.
 #[derive(Clone, Copy, Debug)]
@@ -104,10 +105,6 @@ fn expected(planned: &Planned, forecast: &Forecast) -> Result<String> {
 /// A line of the menu, with aligned columns.
 fn line(columns: [&str; 5]) -> String {
     columns.iter().fold(" ".to_owned(), |line, it| line + &format!(" {it:>14}"))
-}
-
-fn thousands(number: u64) -> String {
-    pages::report::thousands(i64::try_from(number).unwrap_or(i64::MAX))
 }
 
 /// The explanation as rows of one column.

@@ -2,7 +2,7 @@
 //!
 //! One list covers released tables, answers and the catalog. A session registers only these functions, so no other
 //! syntax can reach an unlisted one. docs/functions.md is generated from the list, and a test calls each function with
-//! hostile arguments in isolation (`server/tests/wires/functions.rs`).
+//! hostile arguments in isolation (`server/tests/protocols/functions.rs`).
 
 use std::collections::HashMap;
 use std::sync::Arc;

@@ -16,12 +16,12 @@ use planning::forecast::{Forecast, PublicFigures, Sources, half_width, noise};
 use planning::plan::PrivatePlan;
 use privacy::Rho;
 use publication::{Manifest, Period, Publication, View};
+use support::float;
 use vault::Vault;
 
 use super::QuerySession;
 use super::released_answers::release_with;
 use crate::analyse::question::Output;
-use crate::answer::float;
 use crate::answer::suppression_notices::beside;
 use crate::error::Result;
 use crate::price::priced_question::{Planned, Steps};
@@ -305,7 +305,7 @@ impl QuerySession<'_> {
         let allowed = nano(self.run.policy.reserve.rho)
             * PART_OF_RESERVE
             * (MANY_CUSTOMERS / customers).max(1.0).powi(2);
-        let cost = nano(plan.cost()?.rho) * float(asked.shares.try_into().unwrap_or(1));
+        let cost = nano(plan.cost()?.rho) * float(asked.shares);
         let limited = most_halvings(planned, HALVINGS_IF_UNKNOWN);
         let affordable = (0..=limited).find(|it| cost / factor(*it) <= allowed).unwrap_or(limited);
         // A saving that hides most people buys nothing: a number is published from four times its error.
@@ -367,5 +367,5 @@ pub(super) fn threshold(plan: &PrivatePlan) -> Result<i64> {
 }
 
 fn nano(rho: Rho) -> f64 {
-    float(rho.nano().try_into().unwrap_or(i64::MAX))
+    float(rho.nano())
 }

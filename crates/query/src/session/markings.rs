@@ -1,6 +1,6 @@
 //! No new question is answered about a place or site that has become sensitive, from rows or from earlier figures.
 //!
-//! Proof: ../../../vault/src/vault/exclusions.md.
+//! Proof: ../../../vault/src/vault/protection/exclusions.md.
 
 use std::collections::BTreeSet;
 

@@ -8,7 +8,7 @@
 //! A note lapses when its source is withdrawn, corrected or closed to the partner. It follows from questions and published
 //! figures alone. Source: privacy model §8 (order of answers).
 
-use std::fs::{self, File};
+use std::fs;
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
@@ -19,8 +19,8 @@ use ledger::disk::Machine;
 use publication::dimension::Dimension;
 use publication::{Manifest, Period, Publication};
 use serde::{Deserialize, Serialize};
-use vault::instance::{private_folder, write_new};
-use vault::keys::random_name;
+use support::replace_file;
+use vault::instance::private_folder;
 
 use super::QuerySession;
 use crate::answer::reuse::asks_the_same;
@@ -196,16 +196,10 @@ impl Source {
         if Self::read(path)?.as_ref() == Some(self) {
             return Ok(());
         }
-        let (folder, draft) = (path.with_file_name(""), path.with_extension(random_name()?));
+
         let json =
             serde_json::to_string(self).map_err(|cause| Error::fault_from(Code::F20, cause))?;
-        private_folder(&folder)?;
-        write_new(&draft, &json)?;
-        let place = || {
-            File::open(&draft)?.sync_all()?;
-            fs::rename(&draft, path)?;
-            File::open(&folder)?.sync_all()
-        };
-        place().map_err(|cause| io_error("write", path, &cause))
+        private_folder(&path.with_file_name(""))?;
+        replace_file(path, json).map_err(|cause| io_error("write", path, &cause))
     }
 }

@@ -8,11 +8,12 @@ use engine::run::Due;
 use error::Kind;
 use privacy::{Budget, Strata};
 use publication::{Estimate, Period, Publication, Row};
+use support::float;
 
 use super::accuracy::PEOPLE_WITHIN;
 use super::{Anew, QuerySession};
+use crate::answer::groups;
 use crate::answer::suppression_notices::{Beside, beside};
-use crate::answer::{float, groups};
 use crate::error::Result;
 use crate::price::priced_question::{Planned, Steps};
 use crate::price::{Priced, Readings};
@@ -229,7 +230,7 @@ fn hidden_at_most(answer: &Publication, readings: &Readings) -> f64 {
     let Beside { asked, shown, threshold, .. } =
         beside((&answer.manifest, &answer.sheet), readings, None);
     let hidden = u64::try_from(asked - shown).unwrap_or(u64::MAX);
-    float(hidden.saturating_mul(threshold.unwrap_or_default()).try_into().unwrap_or(i64::MAX))
+    float(hidden.saturating_mul(threshold.unwrap_or_default()))
 }
 
 /// The error within which most of the published people are; `None` if that is not known.

@@ -15,7 +15,7 @@ use super::places::confined;
 use super::replay::without_noise;
 use super::wire::rows;
 use super::world::{Operator, number_of, partner};
-use crate::door::{CELLS, CUSTOMERS, EVENTS, WEB, World, cell, event, web};
+use crate::loading::{CELLS, CUSTOMERS, EVENTS, WEB, World, cell, event, web};
 
 /// Sectors in the middle of large districts.
 const HOME: &str = "SG19 2";

@@ -14,7 +14,7 @@ use vault::clock::SystemClock;
 use super::wire::rows;
 use super::within::in_session;
 use super::world::Operator;
-use crate::door::CUSTOMERS;
+use crate::loading::CUSTOMERS;
 
 /// The rows of an answer as numbers, and what was paid.
 fn ask(operator: &Operator, within: &str, sql: &str) -> Result<(Vec<Vec<i64>>, Paid)> {

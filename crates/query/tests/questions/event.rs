@@ -12,7 +12,7 @@ use vault::clock::SystemClock;
 
 use super::kinds::analyst;
 use super::world::{Operator, generous, number_of, partner};
-use crate::door::{CELLS, CUSTOMERS, EVENTS, World, adult, cell, event};
+use crate::loading::{CELLS, CUSTOMERS, EVENTS, World, adult, cell, event};
 
 const VENUE: &str = "LS17 5";
 /// A mast of the same district that nobody uses.

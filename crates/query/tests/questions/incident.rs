@@ -10,7 +10,7 @@ use ingest::rights::{Request, leave_out};
 use query::{Database, QuerySession, SnapshotCache};
 use vault::clock::{Clock, SystemClock};
 
-use super::super::door::files_below;
+use super::super::loading::files_below;
 use super::world::{Operator, partner};
 
 const ASKED: &str = "SELECT COUNT(DISTINCT subscriber_id) AS n FROM visit";

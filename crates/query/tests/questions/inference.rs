@@ -8,7 +8,7 @@ use publication::{Inference, Manifest};
 
 use super::stays::{HOME, SHOP, WORK};
 use super::world::{Operator, generous, number_of};
-use crate::door::{CELLS, CUSTOMERS, EVENTS, World, cell, event};
+use crate::loading::{CELLS, CUSTOMERS, EVENTS, World, cell, event};
 
 const PEOPLE: i64 = 1_500;
 const DAYS: i64 = 5;

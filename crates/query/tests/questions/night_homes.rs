@@ -13,7 +13,7 @@ use vault::{Snapshot, Vault};
 
 use super::stays::{HOME, SHOP, WORK};
 use super::world::{Operator, generous, number_of};
-use crate::door::{CELLS, CUSTOMERS, EVENTS, World, cell, event};
+use crate::loading::{CELLS, CUSTOMERS, EVENTS, World, cell, event};
 
 const DAYS: usize = 5;
 const CELLS_OF_PLAN: Counting = Counting::Cells(Constants::PRIOR);

@@ -7,7 +7,7 @@ use vault::clock::Clock;
 use super::readers::{READERS, nearly_exact, nearly_exact_in, with_little_noise};
 use super::towns::TOWNS;
 use super::world::{Operator, partner};
-use crate::door::World;
+use crate::loading::World;
 
 fn text(world: &World, sql: &str) -> String {
     let rows = nearly_exact(world, sql).unwrap_or_else(|cause| panic!("{sql}: {cause}"));

@@ -8,7 +8,7 @@ use planning::product;
 
 use super::wire::rows;
 use super::world::{Operator, generous};
-use crate::door::{CUSTOMERS, WEB, World, web};
+use crate::loading::{CUSTOMERS, WEB, World, web};
 
 const HOSTS: [&str; 3] = ["www.bbc.co.uk", "www.gov.uk", "www.theregister.co.uk"];
 

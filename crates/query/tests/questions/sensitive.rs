@@ -13,7 +13,7 @@ use publication::dimension::{Codes, Dimension};
 use reference::{Atlas, OwnZone, Point, Shape};
 use vault::{Snapshot, Vault};
 
-use crate::door::{CELLS, CUSTOMERS, EVENTS, WEB, World, milliseconds, web};
+use crate::loading::{CELLS, CUSTOMERS, EVENTS, WEB, World, milliseconds, web};
 
 const MONTHS: [&str; 2] = ["2026-09", "2026-10"];
 

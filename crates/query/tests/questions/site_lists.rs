@@ -7,7 +7,7 @@ use planning::product;
 use publication::{Manifest, VisitRule, WebMethod};
 use query::QuerySession;
 
-use super::super::door::{CUSTOMERS, WEB, World, postcode, web};
+use super::super::loading::{CUSTOMERS, WEB, World, postcode, web};
 use super::wire::rows;
 use super::world::Operator;
 

@@ -6,7 +6,7 @@ use arrow::util::display::array_value_to_string;
 use planning::product;
 
 use super::world::{Operator, generous, number_of};
-use crate::door::{CELLS, CUSTOMERS, EVENTS, World, cell, event};
+use crate::loading::{CELLS, CUSTOMERS, EVENTS, World, cell, event};
 
 /// Sectors in the middle of large districts, so that the tile of a mast there lies in one.
 pub const HOME: &str = "SG19 2";

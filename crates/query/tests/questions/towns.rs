@@ -9,7 +9,7 @@ use reference::{Geography, Shape};
 
 use super::stays::{HOME, SHOP, WORK};
 use super::world::{generous, number_of};
-use crate::door::{CELLS, CUSTOMERS, EVENTS, WEB, World, cell, event, web};
+use crate::loading::{CELLS, CUSTOMERS, EVENTS, WEB, World, cell, event, web};
 
 const SECTORS: [&str; 3] = [HOME, WORK, SHOP];
 const HOSTS: [&str; 3] = ["www.bbc.co.uk", "www.theregister.co.uk", "www.itpro.co.uk"];

@@ -8,7 +8,7 @@ use planning::policy::Policy;
 use planning::product;
 use simulator::Format;
 
-use super::super::door::{CUSTOMERS, WEB, World, adult, postcode, web};
+use super::super::loading::{CUSTOMERS, WEB, World, adult, postcode, web};
 use super::replay::without_noise;
 use super::wire::rows;
 use super::world::{Operator, generous};

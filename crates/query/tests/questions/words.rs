@@ -7,7 +7,7 @@ use planning::policy::{Policy, explain};
 use planning::product;
 use query::{Database, QuerySession, SnapshotCache};
 
-use super::super::door::{CELLS, CUSTOMERS, EVENTS, WEB, World, adult, event, web};
+use super::super::loading::{CELLS, CUSTOMERS, EVENTS, WEB, World, adult, event, web};
 use super::wire::rows;
 use super::world::Operator;
 

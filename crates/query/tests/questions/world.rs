@@ -16,7 +16,7 @@ use reference::Geography;
 use tempfile::TempDir;
 use vault::instance::Instance;
 
-use crate::door::{CELLS, CUSTOMERS, EVENTS, WEB, World, cell, event, web};
+use crate::loading::{CELLS, CUSTOMERS, EVENTS, WEB, World, cell, event, web};
 
 pub const PARTNER: &str = "partner-1";
 

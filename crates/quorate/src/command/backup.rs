@@ -7,10 +7,11 @@ use backup::custody::Custody;
 use clap::Args;
 use error::Result;
 use serde::Serialize;
+use support::thousands;
 use vault::clock::SystemClock;
 use vault::instance::Instance;
 
-use crate::command::{custody, thousands, waiting};
+use crate::command::{custody, waiting};
 use crate::output::Output;
 
 /// Where to write it.

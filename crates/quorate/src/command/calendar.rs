@@ -4,6 +4,7 @@ use std::fmt::Write;
 
 use error::Result;
 use pages::report::bound;
+use pages::terminal::Table;
 use planning::policy::{self, MONTHS, Policy, ProductPolicy, month_name};
 use privacy::{Budget, accounting, conversion};
 use serde_json::{Value, json};
@@ -111,12 +112,11 @@ pub fn show(policy: &Policy, output: &Output) -> Result<()> {
         "others": OTHERS,
     });
     output.result(&value, || {
-        let mut text = format!("{:<10} {:>9} {:^39} {:^21}\n", "", "products", "with the reserve", "products: epsilon by");
+        let mut table = Table::new(["", "products", "with the reserve", "", "", "", "products: epsilon", "", "", ""], 1..9);
         let mut line = |name: &str, columns: [String; 7], free: &str, products: &str| {
-            let columns = columns.iter().fold(String::new(), |line, it| line + &format!(" {it:>9}"));
-            let _ = writeln!(text, "{}", format!("{name:<10}{columns} {free:>9}  {products}").trim_end());
+            table.row([name].into_iter().chain(columns.iter().map(String::as_str)).chain([free, products]));
         };
-        let heads = ["rho", "rho", "delta", "epsilon", "at delta", "rho", "PLD"].map(str::to_owned);
+        let heads = ["rho", "rho", "delta", "epsilon", "at delta", "by rho", "by PLD"].map(str::to_owned);
         line("", heads, "free rho", "measured");
         for (month, loss) in &months {
             line(&month_name(*month), loss.columns(), &free(loss), &names(*month).join(", "));
@@ -125,6 +125,7 @@ pub fn show(policy: &Policy, output: &Output) -> Result<()> {
         line("24 months", two_years.columns(), "", "");
         line("5 years", five_years.columns(), "", "");
         line("10 years", ten_years.columns(), "", "");
+        let mut text = table.to_string();
         text.push_str(
             "\nAll figures are for each person. The ledger charges rho. PLD is the privacy-loss distribution of the products' noise: a \
              tighter bound\nfor the same releases. Free rho pays for corrections, or for further products.\n",

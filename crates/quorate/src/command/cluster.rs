@@ -12,11 +12,12 @@ use jiff::ToSpan;
 use planning::policy::Policy;
 use publication::Period;
 use serde_json::json;
+use support::thousands;
 use vault::instance::{Config, Instance};
 use vault::ranges;
 use vault::workers::{Done, Job, Workers};
 
-use crate::command::{code_hash, local_day, thousands};
+use crate::command::{code_hash, local_day};
 use crate::output::Output;
 use crate::telemetry::{Logs, Telemetry};
 

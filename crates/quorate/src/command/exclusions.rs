@@ -7,13 +7,13 @@ use clap::Subcommand;
 use error::Result;
 use planning::policy::Policy;
 use serde_json::{Value, json};
+use support::thousands;
 use vault::Vault;
 use vault::exclusions::{Decision, ExclusionList, MassChange};
 use vault::instance::Instance;
 use vault::markings::Concerned;
 
 use crate::command::decide::{Deciding, note, with_run};
-use crate::command::thousands;
 use crate::command::user::{accounts, officer};
 use crate::output::Output;
 

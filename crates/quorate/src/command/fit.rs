@@ -5,6 +5,7 @@ use std::path::PathBuf;
 
 use clap::Args;
 use error::{Code, Error, Result};
+use pages::terminal::Table;
 use planning::policy::{self, Fitted, Policy};
 use serde_json::{Value, json};
 use vault::instance::Instance;
@@ -64,9 +65,6 @@ impl Fit {
 }
 
 fn table(fitted: &[Fitted]) -> String {
-    let line = |name: &str, columns: [&str; 6]| {
-        columns.iter().fold(format!("{name:<40}"), |line, it| line + &format!(" {it:>13}")) + "\n"
-    };
     let both = |half: Option<f64>, share: Option<f64>| {
         let mut text = half.map(|it| format!("± {it:.0}")).unwrap_or_default();
         if let Some(share) = share {
@@ -74,18 +72,24 @@ fn table(fitted: &[Fitted]) -> String {
         }
         text
     };
-    let mut text = line("table", ["wanted", "rho now", "rho needed", "rho", "gives", ""]);
+    let mut table =
+        Table::new(["table", "wanted", "rho now", "rho needed", "rho", "gives", ""], 1..6);
     for it in fitted {
         let wanted = both(it.wish.within.map(|it| it.get().into()), it.wish.share);
         let gives = both(it.line.half_width(), it.line.forecast.as_ref().map(|it| it.shown));
         let needed = it.needed.map_or_else(|| "above caps".to_owned(), |it| it.to_string());
         let verdict = if it.is_met() { "met" } else { "not met" };
-        text += &line(
+        table.row([
             &it.wish.table,
-            [&wanted, &it.before.to_string(), &needed, &it.rho.to_string(), &gives, verdict],
-        );
+            &wanted,
+            &it.before.to_string(),
+            &needed,
+            &it.rho.to_string(),
+            &gives,
+            verdict,
+        ]);
     }
-    text
+    table.to_string()
 }
 
 fn value(fitted: &Fitted) -> Value {

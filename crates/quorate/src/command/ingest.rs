@@ -7,10 +7,10 @@ use std::process::ExitCode;
 use clap::Args;
 use error::Result;
 use ingest::{FileReport, IngestOptions, IngestReport, Progress, Purpose, Terms};
+use support::thousands;
 use vault::clock::SystemClock;
 use vault::instance::{Config, Instance};
 
-use crate::command::thousands;
 use crate::output::Output;
 use crate::progress::Bar;
 

@@ -1,10 +1,10 @@
 //! `quorate keys list | rotate | destroy | backup | restore`: one pseudonym key a period, and its end.
 
-use std::fmt::Write;
 use std::path::Path;
 
 use clap::Subcommand;
 use error::{Code, Error, Result};
+use pages::terminal::Table;
 use publication::Period;
 use serde_json::json;
 use vault::instance::Instance;
@@ -79,20 +79,17 @@ fn list(instance: &Instance, output: &Output) -> Result<()> {
         if keys.is_empty() {
             return "no keys yet; the first load of a month creates one".to_owned();
         }
-        let mut text = String::from("period   state      late rows until  kept until  destroyed\n");
+        let mut table =
+            Table::new(["period", "state", "late rows until", "kept until", "destroyed"], []);
         for key in &keys {
             let state = match key.state {
                 KeyState::Live => "live",
                 KeyState::Destroyed => "destroyed",
             };
             let gone = key.destroyed_on.as_deref().unwrap_or("-");
-            let _ = writeln!(
-                text,
-                "{}  {state:<9}  {:<15}  {}  {gone}",
-                key.period, key.open_until, key.kept_until
-            );
+            table.row([&key.period, state, &key.open_until, &key.kept_until, gone]);
         }
-        text
+        table.to_string()
     })
 }
 

@@ -10,6 +10,7 @@ use engine::run::{ledger_error, read_ledger, verify_ledger};
 use error::{Code, Error, Result, io_error};
 use ledger::{Charged, Checkpoint, Entry, History, Record, State};
 use pages::report::bound;
+use pages::terminal::Table;
 use planning::policy;
 use privacy::{Strata, conversion};
 use serde_json::{Value, json};
@@ -101,21 +102,27 @@ fn list(instance: &Instance, output: &Output) -> Result<()> {
         if charges.is_empty() {
             return "nothing was charged yet".to_owned();
         }
-        let mut text = format!(
-            "{:<8} {:<20} {:<13} {:<8} {:>10} {:>9}  {:<9}  release\n",
-            "charge", "at", "product", "period", "rho", "delta", "state"
+        let mut table = Table::new(
+            ["charge", "at", "product", "period", "rho", "delta", "state", "release"],
+            [4, 5],
         );
-        for it in &charges {
-            let (state, release) = state(&history, it);
-            let at = it.at.get(..19).unwrap_or(&it.at);
-            let own = &it.charge;
-            let _ = writeln!(
-                text,
-                "{:<8} {at:<20} {:<13} {:<8} {:>10} {:>9}  {state:<9}  {release}",
-                own.id, own.subject, own.period, own.rho, own.delta
-            );
+        for charged in &charges {
+            let (state, release) = state(&history, charged);
+            let at = charged.at.get(..19).unwrap_or(&charged.at);
+            let charge = &charged.charge;
+            let cells: [&dyn std::fmt::Display; 8] = [
+                &charge.id,
+                &at,
+                &charge.subject,
+                &charge.period,
+                &charge.rho,
+                &charge.delta,
+                &state,
+                &release,
+            ];
+            table.row(cells);
         }
-        text
+        table.to_string()
     })
 }
 

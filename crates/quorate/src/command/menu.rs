@@ -5,6 +5,7 @@ use std::fmt::Write;
 use engine::publish::derived_from;
 use engine::run::{left_for_products, priced};
 use error::Result;
+use pages::terminal::Table;
 use planning::plan::{Family, Marginal, PrivatePlan};
 use planning::policy::{self, Line, Policy};
 use privacy::Rho;
@@ -95,30 +96,27 @@ fn by_table(steps: &[Vec<Line>]) -> impl Iterator<Item = Vec<&Line>> {
 }
 
 fn table(product: &str, steps: &[Vec<Line>]) -> String {
-    let mut text = format!("{product:<34} {:>9}", "rho now");
-    for quarters in QUARTERS {
-        let heading = match quarters {
-            1 => "1/4".to_owned(),
-            2 => "1/2".to_owned(),
-            4 => "now".to_owned(),
-            more => format!("{} x", more / 4),
-        };
-        let _ = write!(text, " {heading:>13}");
-    }
-    text.push('\n');
+    let multiples = QUARTERS.map(|quarters| match quarters {
+        1 => "1/4".to_owned(),
+        2 => "1/2".to_owned(),
+        4 => "now".to_owned(),
+        more => format!("{} x", more / 4),
+    });
+    let headings = [product.to_owned(), "rho now".to_owned()].into_iter().chain(multiples);
+    let mut table = Table::new(headings, 1..2 + QUARTERS.len());
     for lines in by_table(steps) {
         let now = QUARTERS.iter().position(|it| *it == 4).and_then(|it| lines.get(it));
         let Some(now) = now else { continue };
-        let _ = write!(text, "  {:<32} {:>9}", now.name, now.cost.rho.to_string());
+        let mut cells = vec![format!("  {}", now.name), now.cost.rho.to_string()];
         for line in lines {
             let or_more = if line.half_width_most().is_some() { "" } else { "+" };
             let half = line.half_width().map_or("-".to_owned(), |it| format!("± {it:.0}{or_more}"));
             let shown = line.forecast.as_ref().map(|it| format!(" {:>3.0} %", 100.0 * it.shown));
-            let _ = write!(text, " {:>13}", half + &shown.unwrap_or_default());
+            cells.push(half + &shown.unwrap_or_default());
         }
-        text.push('\n');
+        table.row(cells);
     }
-    text
+    table.to_string()
 }
 
 /// What each clip family costs, which tables it measures, and what follows from them at no cost.

@@ -10,6 +10,7 @@ use engine::run::{
 };
 use error::{Kind, Result};
 use ledger::History;
+use pages::terminal::Table;
 use planning::plan::PrivatePlan;
 use planning::policy::{self, Expected, Forecast, ForecastBasis, Line, Policy};
 use privacy::Budget;
@@ -83,8 +84,8 @@ impl Part {
         empty(&self.lines, policy).into_iter().chain(refusal)
     }
 
-    /// Its line of the overview.
-    fn line(&self) -> String {
+    /// Adds its row to the overview.
+    fn add_to(&self, overview: &mut Table) {
         let tables = || self.lines.iter().filter(|line| line.threshold().is_some());
         let noise = span(tables().filter_map(Line::half_width).map(f64::round));
         let thresholds = tables().filter_map(|line| u32::try_from(line.threshold()?).ok());
@@ -94,14 +95,14 @@ impl Part {
             (None, true) => format!("about {}", self.cost.rho),
             (None, false) => self.cost.rho.to_string(),
         };
-        overview_line([
+        overview.row([
             self.product,
             &cost,
             &tables().count().to_string(),
             &noise,
             &span(thresholds.map(f64::from)),
             &span(shares.map(|share| (100.0 * share).round())),
-        ])
+        ]);
     }
 }
 
@@ -113,14 +114,14 @@ fn overview(parts: &[Part], policy: &Policy) -> String {
             let _ = writeln!(text, "{}: {warning}\n", part.product);
         }
     }
-    text += &overview_line(["product", "rho", "tables", "95% +-", "shown from", "will show, %"]);
-    text.extend(parts.iter().map(Part::line));
+    let mut table =
+        Table::new(["product", "rho", "tables", "95% +-", "shown from", "will show, %"], 1..6);
+    for part in parts {
+        part.add_to(&mut table);
+    }
+    text += &table.to_string();
     text + "\nNoise and thresholds are in people, from a product's best table to its worst. \
             `quorate release plan PRODUCT` lists each table.\n"
-}
-
-fn overview_line([product, rho, tables, noise, threshold, shown]: [&str; 6]) -> String {
-    format!("{product:<20} {rho:>17} {tables:>7} {noise:>11} {threshold:>12} {shown:>13}\n")
 }
 
 /// The least and the greatest of some whole numbers, as `12-80`.

@@ -6,9 +6,10 @@ use std::path::Path;
 use clap::Args;
 use error::Result;
 use ingest::retention::{self, Mode};
+use support::thousands;
 use vault::instance::Instance;
 
-use crate::command::{custody, thousands, today};
+use crate::command::{custody, today};
 use crate::output::Output;
 
 /// How to purge.

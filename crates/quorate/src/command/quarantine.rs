@@ -7,11 +7,11 @@ use std::process::ExitCode;
 use clap::Subcommand;
 use error::Result;
 use ingest::{IngestOptions, Purpose, Quarantine as Waiting};
+use support::thousands;
 use vault::clock::SystemClock;
 use vault::instance::Instance;
 
 use super::ingest::{describe, describe_plan, outcome};
-use crate::command::thousands;
 use crate::output::Output;
 use crate::progress::Bar;
 

@@ -3,6 +3,7 @@
 //! that other programs open.
 
 mod attempts;
+mod lifecycle;
 mod notes;
 mod partners;
 mod summary;
@@ -31,8 +32,8 @@ use serde_json::json;
 use vault::instance::Instance;
 use vault::{Vault, spans};
 
+use self::lifecycle::Review;
 use crate::command::decide::{Named, Propose, owed, with_run};
-use crate::command::life::{self, Review};
 use crate::command::plan::{PlanArguments, on_calendar};
 use crate::command::validate::Validate;
 use crate::command::{PROGRAM, code_hash, waiting};
@@ -171,11 +172,11 @@ impl Release {
             Self::Propose(arguments) => arguments.run(&instance, &policy, output),
             Self::Approve(named) => named.approve(&instance, &policy, output),
             Self::Acknowledge(own) => own.run(&instance, &policy, output),
-            Self::Inbox => life::inbox(&instance, &policy, output),
+            Self::Inbox => lifecycle::inbox(&instance, &policy, output),
             Self::Review(review) => review.run(&instance, &policy, output),
             Self::Publish(named) => named.publish(&instance, &policy, output),
-            Self::Show { id } => life::show(&instance, &id, output),
-            Self::Notices => life::list_notices(&instance, &policy, output),
+            Self::Show { id } => lifecycle::show(&instance, &id, output),
+            Self::Notices => lifecycle::list_notices(&instance, &policy, output),
             Self::Withdraw(named) => {
                 named.withdraw(&instance, &policy, output)?;
                 super::counts::compare_again(&instance, &policy)
@@ -206,7 +207,7 @@ impl Release {
                 }
                 let outcomes = attempts.finish()?;
                 super::counts::compare_again(&instance, &policy)?;
-                let manifests: Vec<_> = outcomes.iter().map(Told::of).collect();
+                let manifests: Vec<_> = outcomes.iter().map(ReleaseResult::of).collect();
                 output.result(&manifests, || match &outcomes[..] {
                     [] => format!("the calendar has no product in {period}"),
                     all => summary::of(all),
@@ -403,12 +404,12 @@ impl How<'_> {
 /// What whoever ran a release is told: of a held one, nothing that was measured.
 #[derive(serde::Serialize)]
 #[serde(untagged)]
-enum Told<'own> {
+enum ReleaseResult<'own> {
     Published(&'own Manifest),
     Held { id: &'own str, held: bool, rho: &'own str, delta: &'own str },
 }
 
-impl<'own> Told<'own> {
+impl<'own> ReleaseResult<'own> {
     fn of(outcome: &'own Outcome) -> Self {
         let own = &outcome.publication.manifest;
         if outcome.held {

@@ -8,12 +8,12 @@ use clap::{ArgGroup, Args};
 use engine::run::restored_rights;
 use error::Result;
 use publication::Period;
+use support::thousands;
 use vault::clock::SystemClock;
 use vault::instance::Instance;
 
 use crate::command::backup::listed;
 use crate::command::loss::{WithRights, still_spent};
-use crate::command::thousands;
 use crate::output::Output;
 
 /// What to restore, and what is known of the time after the backup.

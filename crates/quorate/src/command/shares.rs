@@ -6,6 +6,7 @@ use clap::Args;
 use engine::run::{MonthPrices, read_ledger};
 use error::Result;
 use ledger::{History, Subject};
+use pages::terminal::Table;
 use planning::policy::{Approval, Draft, Importance, Policy, ProductPolicy};
 use privacy::Budget;
 use publication::Period;
@@ -91,18 +92,16 @@ impl Named {
             "after": after.iter().map(value).collect::<Vec<_>>(),
         });
         output.result(&value, || {
-            let mut text = format!("{:<20} {:>23} {:>17} {:>10}\n", "product", "rho", "within ±10 %", "tables");
+            let mut table = Table::new(["product", "rho", "within ±10 %", "tables"], 1..4);
             for name in planning::product::all().map(|it| it.name) {
                 let both = [&before, &after].map(|it| it.iter().find(|share| share.own.product.name == name));
                 let [one, other] = both.map(|it| it.map_or_else(|| ["-"; 3].map(str::to_owned), figures));
                 if both.iter().any(Option::is_some) {
-                    let _ = writeln!(
-                        text,
-                        "{name:<20} {:>10} → {:<10} {:>7} → {:<7} {:>4} → {}",
-                        one[0], other[0], one[1], other[1], one[2], other[2]
-                    );
+                    let changes = one.iter().zip(other).map(|(before, after)| format!("{before} → {after}"));
+                    table.row([name.to_owned()].into_iter().chain(changes));
                 }
             }
+            let mut text = table.to_string();
             let verb = if self.dry_run { "would be" } else { "is" };
             let _ = match open {
                 Some(_) => write!(text, "{FORECAST}\n{product} {verb} {what} from {period}; the releases of earlier months stand"),
@@ -128,13 +127,9 @@ pub fn show(instance: &Instance, policy: &Policy, output: &Output) -> Result<()>
     output.result(
         &json!({ "period": period.to_string(), "products": products, "rho": total.to_string() }),
         || {
-            let mut text = format!(
-                "{period:<20} {:>10} {:>10} {:>12} {:>6}\n",
-                "importance",
-                "rho",
-                "within ±10 %",
-                "tables",
-                period = period.to_string()
+            let mut table = Table::new(
+                [&period.to_string(), "importance", "rho", "within ±10 %", "tables"],
+                1..5,
             );
             for share @ Share { own, .. } in &shares {
                 let importance = own
@@ -142,12 +137,9 @@ pub fn show(instance: &Instance, policy: &Policy, output: &Output) -> Result<()>
                     .as_ref()
                     .map_or("fixed".to_owned(), |it| it.importance.get().to_string());
                 let [rho, within, tables] = figures(share);
-                let _ = writeln!(
-                    text,
-                    "{:<20} {importance:>10} {rho:>10} {within:>12} {tables:>6}",
-                    own.product.name
-                );
+                table.row([own.product.name, &importance, &rho, &within, &tables]);
             }
+            let mut text = table.to_string();
             let most = policy.caps.saturating_sub(policy.reserve).rho;
             let _ = writeln!(
                 text,

@@ -6,8 +6,8 @@ use clap::{Args, ValueEnum};
 use error::{Code, Error, Result};
 use jiff::civil::Date;
 use simulator::{Rates, Summary, World};
+use support::thousands;
 
-use crate::command::thousands;
 use crate::output::Output;
 use crate::progress::Bar;
 

@@ -7,12 +7,12 @@ use error::Result;
 use publication::VisitRule;
 use serde::Serialize;
 use serde_json::json;
+use support::thousands;
 use vault::Vault;
 use vault::instance::Instance;
 use vault::manifest::ListVersion;
 use vault::markings::Concerned;
 
-use crate::command::thousands;
 use crate::output::Output;
 
 /// What to do with the list of sites.

@@ -9,12 +9,13 @@ use error::Result;
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use planning::policy::Policy;
+use support::thousands;
 use vault::instance::Instance;
 use vault::keys::life::KeyState;
 use vault::spans;
 
 use crate::command::config::idle;
-use crate::command::{PROGRAM, code_hash_for, thousands};
+use crate::command::{PROGRAM, code_hash_for};
 use crate::output::Output;
 
 /// Why a folder is not loaded yet.

@@ -1,6 +1,5 @@
 //! `quorate token`: what programs log in with instead of a password.
 
-use std::fmt::Write;
 use std::path::Path;
 
 use access::{NewToken, Scope, Token as Known};
@@ -8,6 +7,7 @@ use clap::Subcommand;
 use engine::run::of_access;
 use error::Result;
 use jiff::ToSpan;
+use pages::terminal::Table;
 use serde_json::{Value, json};
 use vault::clock::{Clock, SystemClock};
 use vault::instance::Instance;
@@ -96,20 +96,14 @@ fn listed(tokens: &[Known]) -> String {
     if tokens.is_empty() {
         return "no tokens yet: quorate token add USER".to_owned();
     }
-    let mut text = format!("{:<18} {:<20} {:<20} {:<22} state\n", "token", "user", "may", "until");
+    let mut table = Table::new(["token", "user", "may", "until", "state", "label"], []);
     for it in tokens {
         let state = if it.revoked.is_some() { "revoked" } else { "stands" };
         let scopes: Vec<&str> = it.scopes.iter().map(|it| it.word()).collect();
         let (user, until) = (it.user.as_str(), it.expires.strftime("%Y-%m-%d %H:%M").to_string());
-        let _ = writeln!(
-            text,
-            "{:<18} {user:<20} {:<20} {until:<22} {state}  {}",
-            it.id,
-            scopes.join(" "),
-            it.label
-        );
+        table.row([&it.id, user, &scopes.join(" "), &until, state, &it.label]);
     }
-    text
+    table.to_string()
 }
 
 fn described(token: &Known) -> Value {

@@ -1,6 +1,5 @@
 //! `quorate trail`: who came in, what was charged for whom, and who changed what anybody may do.
 
-use std::fmt::Write;
 use std::path::Path;
 
 use access::{Trail as Noted, TrailLine};
@@ -8,6 +7,7 @@ use clap::Args;
 use engine::run::of_access;
 use error::Result;
 use jiff::Span;
+use pages::terminal::Table;
 use vault::clock::{Clock, SystemClock};
 use vault::instance::Instance;
 
@@ -39,10 +39,7 @@ fn listed(events: &[TrailLine]) -> String {
     if events.is_empty() {
         return "no entries in this period".to_owned();
     }
-    let mut text = format!(
-        "{:<20} {:<16} {:<20} {:<20} {:>6}  what\n",
-        "at", "happened", "user", "from", "by"
-    );
+    let mut table = Table::new(["at", "happened", "user", "from", "by", "what"], [4]);
     for it in events {
         let happened = it.happened.replace('_', " ");
         let (at, user) = (it.at.strftime("%Y-%m-%d %H:%M:%S"), it.user.as_deref().unwrap_or("-"));
@@ -50,9 +47,14 @@ fn listed(events: &[TrailLine]) -> String {
         let more =
             it.more.map(|it| format!("{it} more times in the same minute")).unwrap_or_default();
         let what = it.what.as_deref().unwrap_or_default();
-        let (by, at) = (it.by, at.to_string());
-        let _ =
-            writeln!(text, "{at:<20} {happened:<16} {user:<20} {from:<20} {by:>6}  {what}{more}");
+        table.row([
+            &at.to_string(),
+            &happened,
+            user,
+            &from,
+            &it.by.to_string(),
+            &format!("{what}{more}"),
+        ]);
     }
-    text
+    table.to_string()
 }

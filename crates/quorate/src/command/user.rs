@@ -1,6 +1,5 @@
 //! `quorate user`: who may log in over the wires.
 
-use std::fmt::Write;
 use std::io::{BufRead, IsTerminal, Read};
 use std::path::Path;
 
@@ -8,6 +7,7 @@ use access::{Accounts, NewUser, Officer, Role, User as Account, generate_passwor
 use clap::{Args, Subcommand};
 use engine::run::{Nominee, Roster, Seat, of_access};
 use error::{Code, Error, Result};
+use pages::terminal::Table;
 use serde_json::{Value, json};
 use vault::clock::{Clock, SystemClock};
 use vault::instance::Instance;
@@ -190,16 +190,14 @@ fn list(accounts: &Accounts, output: &Output) -> Result<()> {
             return "no users yet: quorate user add NAME --role analyst --partner PARTNER"
                 .to_owned();
         }
-        let mut text =
-            format!("{:<20} {:<9} {:<20} {:<20} state\n", "user", "role", "partner", "since");
+        let mut table = Table::new(["user", "role", "partner", "since", "state"], []);
         for it in &users {
             let partner = it.partner.as_ref().map_or("-", |it| it.as_str());
             let state = if it.disabled.is_some() { "disabled" } else { "active" };
             let since = it.created.strftime("%Y-%m-%d %H:%M").to_string();
-            let (name, role) = (it.name.as_str(), it.role.word());
-            let _ = writeln!(text, "{name:<20} {role:<9} {partner:<20} {since:<20} {state}");
+            table.row([it.name.as_str(), it.role.word(), partner, &since, state]);
         }
-        text
+        table.to_string()
     })
 }
 

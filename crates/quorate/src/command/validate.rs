@@ -42,7 +42,7 @@ fn columns(given: &str) -> std::result::Result<[String; 3], &'static str> {
 }
 
 #[derive(Serialize)]
-struct Told {
+struct Validation {
     page: PathBuf,
     #[serde(flatten)]
     report: Report,
@@ -80,7 +80,7 @@ impl Validate {
         let page = self.to.unwrap_or_else(usual);
         std::fs::write(&page, report.page(report::PALETTE)?)
             .map_err(|cause| io_error("write", &page, &cause))?;
-        let told = Told { page, report };
+        let told = Validation { page, report };
         output.result(&told, || format!("{}\nThe page: {}", told.report, told.page.display()))
     }
 }

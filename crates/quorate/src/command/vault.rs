@@ -5,11 +5,12 @@ use std::path::Path;
 
 use clap::Subcommand;
 use error::Result;
+use pages::terminal::Table;
 use publication::Period;
+use support::thousands;
 use vault::instance::Instance;
 use vault::{ClassDays, Holding, Vault as Held};
 
-use crate::command::thousands;
 use crate::output::Output;
 
 /// What to do with the vault.
@@ -60,14 +61,15 @@ fn describe_class(class: &ClassDays) -> String {
         let _ = write!(text, "; missing {}", class.missing.join(", "));
     }
     text.push('\n');
-    if !class.days.is_empty() {
-        let _ = writeln!(text, "  {:<10}  {:>15}  hours with people", "day", "rows");
-    }
+    let mut table = Table::new(["day", "rows", "hours with people"], [1]).indented();
     for day in &class.days {
         let hours = day.first_hour.zip(day.last_hour);
         let hours = hours
             .map_or_else(|| "-".to_owned(), |(first, last)| format!("{first:02} to {last:02}"));
-        let _ = writeln!(text, "  {:<10}  {:>15}  {hours}", day.day, count(day.rows));
+        table.row([&day.day, &count(day.rows), &hours]);
+    }
+    if !class.days.is_empty() {
+        text += &table.to_string();
     }
     if let Some(rows) = class.waiting {
         let _ = writeln!(text, "  {} rows are waiting for their day to be loaded", thousands(rows));

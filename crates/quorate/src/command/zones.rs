@@ -274,7 +274,7 @@ fn condition(text: &str) -> std::result::Result<(String, String), &'static str> 
 }
 
 /// Adds the zone of an area that a partner gave in the portal.
-pub fn of_portal(instance: &Instance, wish: portal::Wish<'_>) -> Result<portal::Fitted> {
+pub fn of_portal(instance: &Instance, wish: portal::ZoneDraft<'_>) -> Result<portal::Fitted> {
     let drawn = match wish.drawing {
         &portal::Drawing::Circle { centre: (lon, lat), metres } => {
             Shape::circle((lat, lon), metres).map_err(|it| invalid(wish.name, it))?

@@ -11,9 +11,9 @@ use serde::Serialize;
 use serde_json::Value;
 use simulator::World;
 use simulator::score::ProductScore;
+use support::thousands;
 
 use super::distance;
-use crate::command::thousands;
 
 /// Everything that happened, for people and machines.
 #[derive(Serialize)]

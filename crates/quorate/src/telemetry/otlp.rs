@@ -1,111 +1,33 @@
-//! The fields of OTLP's `ExportTraceServiceRequest` that this program sends.
-//!
-//! Source: opentelemetry-proto 1.x, `collector/trace/v1/trace_service.proto` and `trace/v1/trace.proto`; their field
-//! numbers are stable.
+//! Builds the request with which OTLP exports spans.
 
+use opentelemetry_proto::tonic::collector::trace::v1::ExportTraceServiceRequest;
+use opentelemetry_proto::tonic::common::v1::{AnyValue, InstrumentationScope, KeyValue, any_value};
+use opentelemetry_proto::tonic::resource::v1::Resource;
+use opentelemetry_proto::tonic::trace::v1::{ResourceSpans, ScopeSpans, status};
+pub use opentelemetry_proto::tonic::trace::v1::{Span, Status, span::SpanKind};
 use prost::Message;
-
-/// `SPAN_KIND_INTERNAL`.
-pub const INTERNAL: i32 = 1;
-/// `SPAN_KIND_SERVER`.
-pub const SERVER: i32 = 2;
-/// `STATUS_CODE_ERROR`.
-pub const ERROR: i32 = 2;
 
 /// The body of a request that exports `spans` of a service.
 pub fn request([name, version]: [&str; 2], spans: Vec<Span>) -> Vec<u8> {
-    let attributes =
-        vec![KeyValue::text("service.name", name), KeyValue::text("service.version", version)];
-    let scope_spans = vec![ScopeSpans { scope: Some(Scope { name: "quorate".to_owned() }), spans }];
-    let of_resource = ResourceSpans { resource: Some(Resource { attributes }), scope_spans };
-    Request { resource_spans: vec![of_resource] }.encode_to_vec()
+    let attributes = vec![attribute("service.name", name), attribute("service.version", version)];
+    let scope = InstrumentationScope { name: "quorate".to_owned(), ..Default::default() };
+    let of_resource = ResourceSpans {
+        resource: Some(Resource { attributes, ..Default::default() }),
+        scope_spans: vec![ScopeSpans { scope: Some(scope), spans, ..Default::default() }],
+        ..Default::default()
+    };
+    ExportTraceServiceRequest { resource_spans: vec![of_resource] }.encode_to_vec()
 }
 
-#[derive(Message)]
-struct Request {
-    #[prost(message, repeated, tag = "1")]
-    resource_spans: Vec<ResourceSpans>,
+/// An attribute whose value is a text.
+pub fn attribute(key: &str, text: &str) -> KeyValue {
+    let value = AnyValue { value: Some(any_value::Value::StringValue(text.to_owned())) };
+    KeyValue { key: key.to_owned(), value: Some(value), ..Default::default() }
 }
 
-#[derive(Message)]
-struct ResourceSpans {
-    #[prost(message, optional, tag = "1")]
-    resource: Option<Resource>,
-    #[prost(message, repeated, tag = "2")]
-    scope_spans: Vec<ScopeSpans>,
-}
-
-#[derive(Message)]
-struct Resource {
-    #[prost(message, repeated, tag = "1")]
-    attributes: Vec<KeyValue>,
-}
-
-#[derive(Message)]
-struct ScopeSpans {
-    #[prost(message, optional, tag = "1")]
-    scope: Option<Scope>,
-    #[prost(message, repeated, tag = "2")]
-    spans: Vec<Span>,
-}
-
-#[derive(Message)]
-struct Scope {
-    #[prost(string, tag = "1")]
-    name: String,
-}
-
-/// One operation, from its start to its end.
-#[derive(Message)]
-#[expect(clippy::struct_field_names, reason = "the names are OTLP's")]
-pub struct Span {
-    #[prost(bytes = "vec", tag = "1")]
-    pub trace_id: Vec<u8>,
-    #[prost(bytes = "vec", tag = "2")]
-    pub span_id: Vec<u8>,
-    #[prost(bytes = "vec", tag = "4")]
-    pub parent_span_id: Vec<u8>,
-    #[prost(string, tag = "5")]
-    pub name: String,
-    #[prost(int32, tag = "6")]
-    pub kind: i32,
-    #[prost(fixed64, tag = "7")]
-    pub start_time_unix_nano: u64,
-    #[prost(fixed64, tag = "8")]
-    pub end_time_unix_nano: u64,
-    #[prost(message, repeated, tag = "9")]
-    pub attributes: Vec<KeyValue>,
-    #[prost(message, optional, tag = "15")]
-    pub status: Option<Status>,
-}
-
-/// How a span ended.
-#[derive(Message)]
-pub struct Status {
-    #[prost(int32, tag = "3")]
-    pub code: i32,
-}
-
-/// An attribute.
-#[derive(PartialEq, Eq, Message)]
-pub struct KeyValue {
-    #[prost(string, tag = "1")]
-    key: String,
-    #[prost(message, optional, tag = "2")]
-    value: Option<AnyValue>,
-}
-
-#[derive(PartialEq, Eq, Message)]
-struct AnyValue {
-    #[prost(string, optional, tag = "1")]
-    string_value: Option<String>,
-}
-
-impl KeyValue {
-    /// An attribute whose value is a text.
-    pub fn text(key: &str, value: &str) -> Self {
-        Self { key: key.to_owned(), value: Some(AnyValue { string_value: Some(value.to_owned()) }) }
-    }
+/// The status of a span that has failed.
+pub fn failed() -> Status {
+    Status { code: status::StatusCode::Error.into(), ..Default::default() }
 }
 
 #[cfg(test)]
@@ -120,11 +42,12 @@ mod tests {
             span_id: vec![2; 8],
             parent_span_id: vec![3; 8],
             name: "load".to_owned(),
-            kind: SERVER,
+            kind: SpanKind::Server.into(),
             start_time_unix_nano: 4,
             end_time_unix_nano: 5,
-            attributes: vec![KeyValue::text("k", "v")],
-            status: Some(Status { code: ERROR }),
+            attributes: vec![attribute("k", "v")],
+            status: Some(failed()),
+            ..Span::default()
         };
         let bytes = request(["quorate", "1.0"], vec![span]);
         assert_eq!(

@@ -13,12 +13,12 @@ use datafusion::logical_expr::{EmptyRelation, Expr, JoinType, LogicalPlan, lit};
 /// # Errors
 /// None known.
 pub fn cut(plan: LogicalPlan) -> Result<LogicalPlan> {
-    plan.rewrite_with_subqueries(&mut Cut).map(|it| it.data)
+    plan.rewrite_with_subqueries(&mut EmptyPlans).map(|it| it.data)
 }
 
-struct Cut;
+struct EmptyPlans;
 
-impl TreeNodeRewriter for Cut {
+impl TreeNodeRewriter for EmptyPlans {
     type Node = LogicalPlan;
 
     fn f_up(&mut self, node: LogicalPlan) -> Result<Transformed<LogicalPlan>> {

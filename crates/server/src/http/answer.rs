@@ -141,13 +141,14 @@ pub fn content_type(name: &str) -> &'static str {
 #[expect(dead_code, reason = "it describes what is written")]
 pub struct Failure {
     /// The error.
-    error: Told,
+    error: ErrorDetails,
 }
 
 /// What went wrong, and what to do.
 #[derive(ToSchema)]
 #[expect(dead_code, reason = "it describes what is written")]
-struct Told {
+#[schema(as = Told)]
+struct ErrorDetails {
     /// The error message.
     what: String,
     /// The code of docs/errors.md, or the SQLSTATE of PostgreSQL.

@@ -40,7 +40,7 @@ use super::wrong;
 use crate::guarded::{Guarded, MESSAGE_MOST, STALLED};
 use crate::limits::places::Visitor;
 use crate::listen::HANDSHAKE;
-use crate::postmasters::{Kept, Postmasters, role};
+use crate::postmasters::{Postmasters, StartedInstance, role};
 use crate::service::{Asker, Login, Service};
 
 /// 8 kB: the size of the read and write buffers that a connection keeps.
@@ -132,7 +132,7 @@ enum End {
 }
 
 /// A user of a PostgreSQL, the instance and session, and the slot of the connection.
-type Entered = (Who, (Kept, Begun), Visitor);
+type Entered = (Who, (StartedInstance, Begun), Visitor);
 
 /// The message for a client when all instances are in use.
 pub const CROWDED: &str = "no private PostgreSQL instance is available: Quorate runs statements itself and supports \
@@ -179,7 +179,7 @@ pub async fn found(
     service: &'static Service,
     postmasters: &'static Postmasters,
     asker: &Asker,
-) -> error::Result<Option<Kept>> {
+) -> error::Result<Option<StartedInstance>> {
     // The instance serves all of a user's purposes.
     service.check_purpose(asker)?;
     let wanted = asker.clone();

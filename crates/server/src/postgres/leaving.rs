@@ -19,13 +19,13 @@ const AT_ONCE: usize = 64;
 
 /// Watches the connections of a port for disconnects.
 pub struct Ends {
-    told: AsyncFd<Told>,
+    told: AsyncFd<CloseEvents>,
     open: Mutex<Open>,
 }
 
-struct Told(Epoll);
+struct CloseEvents(Epoll);
 
-impl AsRawFd for Told {
+impl AsRawFd for CloseEvents {
     fn as_raw_fd(&self) -> RawFd {
         self.0.0.as_raw_fd()
     }
@@ -50,7 +50,7 @@ impl Ends {
     /// # Errors
     /// An I/O error.
     pub fn new() -> io::Result<Arc<Self>> {
-        let told = Told(Epoll::new(EpollCreateFlags::EPOLL_CLOEXEC)?);
+        let told = CloseEvents(Epoll::new(EpollCreateFlags::EPOLL_CLOEXEC)?);
         #[expect(
             deprecated,
             reason = "the file is open as long as what holds it, which tokio cannot see"

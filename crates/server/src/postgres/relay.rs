@@ -27,7 +27,7 @@ use tokio::sync::Notify;
 use self::protocol::Protocol;
 use crate::limits::Turn;
 use crate::limits::process::{computed, end};
-use crate::postmasters::Kept;
+use crate::postmasters::StartedInstance;
 use crate::service::{Asker, Reader, Service};
 
 /// 5 s: for a statement that was cancelled to end.
@@ -40,7 +40,7 @@ pub struct Relay {
     reader: Reader,
     /// No withdrawal among so many entries of the ledger concerns an open cursor.
     cursors_since: AtomicUsize,
-    postmaster: Kept,
+    postmaster: StartedInstance,
     /// The backend process of the session, and its cancel key.
     process: (i32, i32),
     asked: Mutex<Asked>,

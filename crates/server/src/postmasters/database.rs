@@ -14,8 +14,8 @@ use tokio_postgres::{Client, Config, Error as DatabaseError, NoTls};
 use super::feed::Feed;
 use super::table::{Layout, PrivateTable, STREAMS, feed_name};
 use crate::agreed::Agreed;
-use crate::keeper::OWNER;
 use crate::mirror::{literal, quoted};
+use crate::supervisor::OWNER;
 
 /// 2 s: the maximum age of a database's contents.
 const AGE: Duration = Duration::from_secs(2);

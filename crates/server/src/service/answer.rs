@@ -14,7 +14,7 @@ use crate::limits::{Held, Turn};
 use crate::workers::Task;
 
 /// The rows of a statement, and their notices.
-pub struct Told {
+pub struct StatementResult {
     /// Its columns.
     pub schema: SchemaRef,
     /// Its rows.
@@ -35,7 +35,7 @@ impl Service {
         period: Option<publication::Period>,
         text: Text,
         turn: Turn,
-    ) -> Result<Told> {
+    ) -> Result<StatementResult> {
         let begun = Instant::now();
         let Checked { asker, findings } = self.plan(asker, period, text).await?;
         // A client that leaves before the count begins has asked nothing.
@@ -80,7 +80,7 @@ impl Service {
         paying: Paying,
         notices: Notices,
         confined: bool,
-    ) -> Result<Told> {
+    ) -> Result<StatementResult> {
         let (schema, rows, held, paid) = match paying {
             Paying::Told(Answer { schema, rows, paid }) => {
                 let (rows, held) = self.limits.hold(user, rows)?;
@@ -94,7 +94,7 @@ impl Service {
         };
         let notices = notices.lines(&paid, |all| notice(all, confined));
         let charged = paid.iter().any(|it| it.charged != Budget::ZERO);
-        Ok(Told { schema, rows, notices, charged, held })
+        Ok(StatementResult { schema, rows, notices, charged, held })
     }
 
     /// The rows that a worker computes for a user, and their memory.

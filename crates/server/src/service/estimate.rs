@@ -4,7 +4,7 @@ use error::Result;
 use query::{Database, Estimated, QuerySession};
 use tracing::field::Empty;
 
-use super::{Asker, Service, Told, rows, unwritten};
+use super::{Asker, Service, StatementResult, rows, unwritten};
 use crate::limits::Held;
 
 /// A text that keeps its share of the user's memory until it is sent.
@@ -61,7 +61,7 @@ impl Service {
             let Estimated { rows, notices, .. } = session.estimate(&fields)?;
             let schema = rows.schema();
             let (rows, held) = self.limits.hold(&user, vec![rows])?;
-            Ok(Told { schema, rows, notices, charged: false, held })
+            Ok(StatementResult { schema, rows, notices, charged: false, held })
         };
         Ok(rows::Answer::new(self.estimate(asker, hold).await?, reader))
     }

@@ -7,7 +7,7 @@ use arrow::array::{ArrayRef, RecordBatch};
 use arrow::datatypes::SchemaRef;
 use error::Result;
 
-use super::{Reader, Told};
+use super::{Reader, StatementResult};
 use crate::limits::Held;
 
 /// Rows that are written at a time.
@@ -26,8 +26,8 @@ pub struct Answer {
 
 impl Answer {
     /// Prepares an answer for a reader.
-    pub fn new(told: Told, reader: Reader) -> Self {
-        let Told { schema, rows, notices, held, .. } = told;
+    pub fn new(told: StatementResult, reader: Reader) -> Self {
+        let StatementResult { schema, rows, notices, held, .. } = told;
         let schema = rows.first().map_or(schema, RecordBatch::schema);
         Self { rows: Rows { schema, left: rows.into(), held: Arc::new(held), reader }, notices }
     }

@@ -1,8 +1,10 @@
 //! A scatter plot of released numbers against the twin's. Both axes are logarithmic, so that districts and nations fit
 //! on one page.
 
+use support::thousands;
+
 use super::html::Html;
-use crate::number::{count, thousands, whole};
+use crate::number::{count, whole};
 
 const SIDE: f64 = 420.0;
 const LEFT: f64 = 78.0;

@@ -1,12 +1,12 @@
 //! Lists in the key folder of what a restored backup must not undo. Like the anchor, they outlive the data folder.
 
-use std::fs::{self, File};
-use std::io::{ErrorKind, Write};
-use std::os::unix::fs::OpenOptionsExt;
+use std::fs;
+use std::io::ErrorKind;
 
 use error::{Code, Error, Result, io_error};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+use support::replace_file;
 
 use super::Instance;
 
@@ -41,16 +41,7 @@ impl Instance {
 
     /// The same of a file that consists of these parts.
     pub(crate) fn replace_beside_anchor(&self, name: &str, parts: &[&[u8]]) -> Result<()> {
-        let folder = self.keys_dir()?;
-        let (path, draft) = (folder.join(name), folder.join(format!(".{name}")));
-        let write = || {
-            let mut file =
-                File::options().write(true).create(true).truncate(true).mode(0o600).open(&draft)?;
-            parts.iter().try_for_each(|part| file.write_all(part))?;
-            file.sync_all()?;
-            fs::rename(&draft, &path)?;
-            File::open(path.with_file_name(""))?.sync_all()
-        };
-        write().map_err(|cause| io_error("write", &path, &cause))
+        let path = self.keys_dir()?.join(name);
+        replace_file(&path, parts.concat()).map_err(|cause| io_error("write", &path, &cause))
     }
 }

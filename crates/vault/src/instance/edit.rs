@@ -1,8 +1,6 @@
 //! Sets one key of `quorate.toml`, and keeps the operator's other lines and comments.
 
-use std::fs::{self, File, OpenOptions};
-use std::io::Write;
-use std::os::unix::fs::OpenOptionsExt;
+use std::fs;
 use std::path::Path;
 
 use error::Code;
@@ -10,6 +8,7 @@ use reference::{Country, Numbering};
 use toml_edit::{DocumentMut, Value};
 
 use error::{Error, Result, io_error};
+use support::replace_file;
 
 /// Makes `quorate.toml` in `root` name `keys` as its key folder, durably and atomically.
 ///
@@ -104,16 +103,7 @@ pub(super) fn rewrite(root: &Path, edit: impl FnOnce(&str) -> Result<String>) ->
     let path = path.canonicalize().map_err(|cause| io_error("resolve", &path, &cause))?;
     let text = fs::read_to_string(&path).map_err(|cause| io_error("read", &path, &cause))?;
     let edited = edit(&text).map_err(|error| error.at(path.display()))?;
-    let draft = path.with_added_extension("new");
-    let write = || {
-        let mut options = OpenOptions::new();
-        let mut file = options.create(true).write(true).truncate(true).mode(0o600).open(&draft)?;
-        file.write_all(edited.as_bytes())?;
-        file.sync_all()?;
-        fs::rename(&draft, &path)?;
-        File::open(path.parent().unwrap_or(root))?.sync_all()
-    };
-    write().map_err(|cause| io_error("write", &path, &cause))
+    replace_file(&path, edited).map_err(|cause| io_error("write", &path, &cause))
 }
 
 #[cfg(test)]

@@ -18,7 +18,7 @@ use publication::Period;
 use serde::Serialize;
 
 use super::tables::wipe;
-use super::{Kept, PseudonymKey};
+use super::{PseudonymKey, RetentionClass};
 use crate::instance::Instance;
 use crate::keys::Today;
 use error::{Error, Result, io_error};
@@ -133,7 +133,7 @@ pub fn bury(folder: &Path, period: Period, today: Date) -> Result<()> {
         File::open(folder)?.sync_all()
     };
     bury().map_err(|cause| io_error("destroy", &key, &cause))?;
-    Kept::Stays.destroy(folder, period)
+    RetentionClass::Stays.destroy(folder, period)
 }
 
 /// The key under which backups hold the rows and people of `period`.
@@ -207,7 +207,8 @@ pub fn forget_bounding(
     let mut gone = Vec::new();
     for entry in listed.map_err(|cause| io_error("list", &folder, &cause))? {
         let name = entry.file_name().to_string_lossy().into_owned();
-        let mut kinds = ["bounding", "backup"].into_iter().chain(Kept::ALL.map(Kept::word));
+        let mut kinds =
+            ["bounding", "backup"].into_iter().chain(RetentionClass::ALL.map(RetentionClass::word));
         let period = kinds.find_map(|it| name.strip_prefix(it)?.strip_prefix('-'));
         let period = period.and_then(|it| it.strip_suffix(".key"));
         let Some(period) = period.and_then(|it| it.parse::<Period>().ok()) else { continue };

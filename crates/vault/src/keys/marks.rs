@@ -4,11 +4,12 @@
 //! (1) no key is made or marked in a folder that has none of the keys in use, and (2) a mark binds only once something is
 //! stored under its key. Until then it may be what a failed command left.
 
-use std::fs::{self, File};
-use std::io::{ErrorKind, Write};
+use std::fs;
+use std::io::ErrorKind;
 use std::path::Path;
 
 use error::{Code, Error, Result, io_error};
+use support::replace_file;
 
 use super::{CHECKPOINT, absent_is_fine, read};
 use crate::instance::{Instance, listed};
@@ -82,16 +83,9 @@ pub(super) fn write(instance: &Instance, name: &str, key: &[u8; 32]) -> Result<(
             remove(&folder.join(other))?;
         }
     }
-    let write = || {
-        fs::create_dir_all(&folder)?;
-        let draft = folder.join(format!("{name}.{}", std::process::id()));
-        let mut file = File::create(&draft)?;
-        writeln!(file, "{}", digest(key))?;
-        file.sync_all()?;
-        fs::rename(&draft, folder.join(name))?;
-        File::open(&folder)?.sync_all()
-    };
-    write().map_err(|cause| io_error("write in", &folder, &cause))
+    let written = fs::create_dir_all(&folder)
+        .and_then(|()| replace_file(&folder.join(name), format!("{}\n", digest(key))));
+    written.map_err(|cause| io_error("write in", &folder, &cause))
 }
 
 /// The fault of a key folder that lacks a key in use.

@@ -16,7 +16,7 @@ use error::{Error, Result, io_error};
 
 /// Tables that expire together, and so share a key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kept {
+pub enum RetentionClass {
     /// People, their pseudonyms, and the lists about them.
     People,
     /// Presence and web visits, and the rows that wait for their day.
@@ -25,7 +25,7 @@ pub enum Kept {
     Stays,
 }
 
-impl Kept {
+impl RetentionClass {
     /// All, the longest kept first.
     pub const ALL: [Self; 3] = [Self::People, Self::Rows, Self::Stays];
 
@@ -117,7 +117,9 @@ impl TableKeys {
     /// # Errors
     /// A fault when one cannot be read, is damaged or cannot be made.
     pub fn of(instance: &Instance, period: Period) -> Result<Self> {
-        Kept::ALL.into_iter().try_fold(Self::default(), |all, it| all.with(instance, period, it))
+        RetentionClass::ALL
+            .into_iter()
+            .try_fold(Self::default(), |all, it| all.with(instance, period, it))
     }
 
     /// Temporary keys that are never stored, for a load that is only tried.
@@ -142,13 +144,13 @@ impl TableKeys {
     /// # Errors
     /// A fault of the machine.
     pub fn destroy(folder: &Path, period: Period) -> Result<()> {
-        Kept::Stays.destroy(folder, period)
+        RetentionClass::Stays.destroy(folder, period)
     }
 
     /// The keys of `period` that are in the key `folder`.
     pub(crate) fn read(folder: &Path, period: Period) -> Result<Self> {
         let mut keys = Self::default();
-        for (key, kept) in keys.keys.iter_mut().zip(Kept::ALL) {
+        for (key, kept) in keys.keys.iter_mut().zip(RetentionClass::ALL) {
             let path = kept.path(folder, period);
             *key = path.exists().then(|| read(&path)).transpose()?;
         }
@@ -156,7 +158,12 @@ impl TableKeys {
     }
 
     /// These and one more, which is made when it is not there.
-    pub(crate) fn with(mut self, instance: &Instance, period: Period, kept: Kept) -> Result<Self> {
+    pub(crate) fn with(
+        mut self,
+        instance: &Instance,
+        period: Period,
+        kept: RetentionClass,
+    ) -> Result<Self> {
         self.keys[kept.position()] = Some(key(instance, &kept.name(period))?);
         Ok(self)
     }
@@ -169,7 +176,7 @@ impl TableKeys {
         Ok(self)
     }
 
-    pub(crate) const fn bytes(&self, kept: Kept) -> Option<&[u8; 32]> {
+    pub(crate) const fn bytes(&self, kept: RetentionClass) -> Option<&[u8; 32]> {
         self.keys[kept.position()].as_ref()
     }
 

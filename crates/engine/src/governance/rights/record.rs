@@ -1,14 +1,14 @@
 //! The two files: the record in the key folder, and the data folder's bookmark in it. Proof: ../rights.md.
 
 use std::collections::BTreeMap;
-use std::fs::{self, File};
+use std::fs;
 use std::io::ErrorKind;
 use std::path::Path;
 
 use error::{Code, Error, Result, io_error};
 use serde::{Deserialize, Serialize};
 use vault::clock::{Clock, SystemClock};
-use vault::instance::{Instance, write_new};
+use vault::instance::Instance;
 use vault::keys::random_name;
 
 use super::observe::Observed;
@@ -230,12 +230,5 @@ fn json(value: &impl Serialize) -> Result<String> {
 
 /// Replaces a file durably: a reader finds the old text or the new one.
 pub(super) fn replace_file(path: &Path, text: &str) -> Result<()> {
-    let draft = path.with_added_extension("draft");
-    write_new(&draft, text)?;
-    let place = || {
-        File::open(&draft)?.sync_all()?;
-        fs::rename(&draft, path)?;
-        File::open(path.with_file_name(""))?.sync_all()
-    };
-    place().map_err(|cause| io_error("write", path, &cause))
+    support::replace_file(path, text).map_err(|cause| io_error("write", path, &cause))
 }

@@ -1,7 +1,7 @@
 //! A disk that fills at any step costs no budget: the repeat has the one charge, and the files of an undisturbed run.
 
 use super::*;
-use crate::run::sealed_result::{Recording, Reservation};
+use crate::run::execution::sealed_result::{Recording, Reservation};
 
 /// Every file of the folders that can be read, by its path.
 fn contents(world: &World<'_>) -> BTreeMap<PathBuf, Vec<u8>> {

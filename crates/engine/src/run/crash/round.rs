@@ -12,7 +12,7 @@ use publication::dimension::Dimension;
 use reference::OwnZone;
 
 use super::*;
-use crate::run::round::{Member, MemberZone, StoredRound};
+use crate::run::requests::round::{Member, MemberZone, StoredRound};
 
 /// Each member's zone, and its name in the plan. The third has the sectors of the first.
 const ZONES: [[&str; 2]; 3] =

@@ -16,12 +16,12 @@ use error::Result;
 use jiff::civil::Date;
 use publication::Manifest;
 use publication::dimension::Dimension;
+use support::float;
 
 use super::{Break, Pair, Pairs, paired};
 use crate::calendar::{divides_days, measured_days};
 use crate::estimate::{Answer, Estimate, State, bound_small_parts};
 use crate::estimator::Estimator;
-use crate::float;
 use crate::measure::{Formula, OverDays, Unit};
 use crate::quantity::{Quantity, Source};
 use crate::request::{Form, Request, When};

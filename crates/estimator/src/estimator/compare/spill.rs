@@ -11,12 +11,12 @@ use std::collections::BTreeMap;
 
 use error::Result;
 use publication::dimension::Dimension;
+use support::float;
 
 use super::{Pair, Pairs};
 use crate::estimate::Answer;
 use crate::estimator::Estimator;
 use crate::estimator::neighbours::Neighbour;
-use crate::float;
 use crate::measure::Unit;
 use crate::model::Chosen;
 use crate::quantity::{Quantity, Source};

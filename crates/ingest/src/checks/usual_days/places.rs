@@ -8,6 +8,7 @@ use std::collections::BTreeMap;
 use error::Result;
 use jiff::civil::Date;
 use roaring::RoaringBitmap;
+use support::float;
 use vault::day_checks::SPAN_HOURS;
 
 use super::profile::{Feed, Profile, SPANS, falls_short};
@@ -130,7 +131,7 @@ fn share_of_regulars_unseen(
     shortfall: &Shortfall,
 ) -> Option<f64> {
     let [today, first, second] = days else { return None };
-    let count = |people: &RoaringBitmap| f64::from(u32::try_from(people.len()).unwrap_or(u32::MAX));
+    let count = |people: &RoaringBitmap| float(people.len());
     let (mut all, mut expected, mut seen) = (0.0, 0.0, 0.0);
     for &span in &shortfall.spans {
         let regulars = &first.by_district[&district][span] & &second.by_district[&district][span];

@@ -11,7 +11,7 @@ use super::Load;
 use super::imsi_spellings::{OtherSpelling, PrefixedIds};
 use crate::checks::objection_matches::Listed;
 use crate::mapping::Mapping;
-use crate::people::customer_corrections::Told;
+use crate::people::customer_corrections::Corrections;
 use crate::people::customer_row::CustomerRow;
 use crate::people::customers::{
     Customers, Exclusions, Folded, Joined, Limits, Refused, Sim, fold_contracts,
@@ -332,7 +332,7 @@ impl<'door> Load<'door> {
     /// Applies what a list that was written `as_of` says of the people in the first `tables`, and weighs its changes.
     fn revise_people(
         &mut self,
-        told: Told,
+        told: Corrections,
         tables: usize,
         as_of: Option<Timestamp>,
         report: &mut IngestReport,
@@ -376,7 +376,7 @@ impl<'door> Load<'door> {
     /// Gives the people of the first `tables` their new attributes; returns how many lose a known value.
     fn correct_people(
         &mut self,
-        told: Told,
+        told: Corrections,
         tables: usize,
         report: &mut IngestReport,
     ) -> Result<u64> {

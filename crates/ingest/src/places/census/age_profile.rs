@@ -9,6 +9,7 @@ use std::collections::BTreeMap;
 
 use error::{Code, Error, Result};
 use reference::{AgeBand, Gender, Pyramid};
+use support::float;
 use vault::instance::CountrySettings;
 
 use super::Figure;
@@ -31,7 +32,7 @@ pub(super) fn british() -> Vec<f64> {
             Some([first, OLDEST]) => 0.1 * 0.9_f64.powi((year - first).into()),
             ends => ends.map_or(0.0, |[first, last]| f64::from(last - first + 1).recip()),
         };
-        share * u32::try_from(people).map_or(0.0, f64::from)
+        share * float(people)
     };
     (0..=OLDEST).map(of_year).collect()
 }

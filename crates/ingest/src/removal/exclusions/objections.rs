@@ -1,6 +1,6 @@
 //! The objections of one month on the list of exclusions, against the month's register of pseudonyms.
 //!
-//! Proof: ../../../../vault/src/vault/exclusions.md.
+//! Proof: ../../../../vault/src/vault/protection/exclusions.md.
 
 use std::collections::BTreeSet;
 

@@ -1,7 +1,7 @@
 //! Makes pending objections and withdrawals of consent hold among the people of one month.
 //!
 //! Unlike a settled objection, both can be taken back, so their persons are derived from the record anew each time.
-//! Proof: ../../../../vault/src/vault/exclusions.md.
+//! Proof: ../../../../vault/src/vault/protection/exclusions.md.
 
 use std::collections::BTreeMap;
 

@@ -4,8 +4,8 @@ use publication::Measure;
 use reference::Level;
 
 use super::*;
-use crate::count::counters::Counters;
-use crate::count::derived_row::DerivedRow;
+use crate::count::bounding::counters::Counters;
+use crate::count::rows::derived_row::DerivedRow;
 use Dimension::{HomeDistance, PresentIn, Segment, VisitFrequency};
 use planning::plan::Sum;
 

@@ -12,9 +12,9 @@ use publication::dimension::{Dimension, Field, NOWHERE, Role};
 use reference::Geography;
 use tempfile::TempDir;
 
-use crate::count::derived_row::DerivedRow;
-use crate::count::layout;
-use crate::count::row_map::{Detail, RowMap, numbered, presence_cell};
+use crate::count::rows::derived_row::DerivedRow;
+use crate::count::rows::layout;
+use crate::count::rows::row_map::{Detail, RowMap, numbered, presence_cell};
 use crate::count::{Person, Sealed, Tally, TallySpec};
 use crate::release::tests::receipt;
 use crate::release::{Released, release};

@@ -54,7 +54,7 @@ fn counters(people: &[Someone], threads: usize) -> (Vec<Bounded>, QualityCounts)
     let folder = TempDir::new().unwrap();
     let snapshot = snapshot(folder.path(), people);
     let (key, plan) = (BoundingKey::from_bytes(KEY), clipped());
-    let sealed = super::super::bound_and_count(&plan, &snapshot, key, (threads, None)).unwrap();
+    let sealed = crate::count::bound_and_count(&plan, &snapshot, key, (threads, None)).unwrap();
     let mut counters = sealed.into_counters();
     let family = &plan.families[0];
     let tables = family.marginals.iter().zip(counters.tables);
@@ -268,7 +268,7 @@ fn a_person_with_a_thousand_sites_changes_nothing_for_the_others() {
     let units = |people: &[Someone]| -> Vec<u64> {
         let folder = TempDir::new().unwrap();
         let (snapshot, key) = (snapshot(folder.path(), people), BoundingKey::from_bytes(KEY));
-        let sealed = super::super::bound_and_count(&plan, &snapshot, key, (1, None)).unwrap();
+        let sealed = crate::count::bound_and_count(&plan, &snapshot, key, (1, None)).unwrap();
         let (family, counts) = (&plan.families[0], sealed.into_counters().tables.remove(0));
         let table = counts.clipped(family, &family.marginals[0], limit(8));
         (0..table.len()).map(|it| table.at(it).units()).collect()

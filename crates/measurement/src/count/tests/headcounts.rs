@@ -4,7 +4,8 @@ use planning::plan::Sum;
 use publication::Measure;
 
 use super::*;
-use crate::count::derived_row::{DerivedRow, VISITOR};
+use crate::count::rows::derived_row::{DerivedRow, VISITOR};
+use crate::count::rows::layout;
 
 /// The people and the person-days of some visitors of one district. Each is seen on one day, and weighs 16.
 fn footfall(visitors: u32) -> (u64, u64) {

@@ -94,7 +94,7 @@ fn counters(plan: &PrivatePlan, people: &[Someone], threads: usize) -> Vec<Bound
     let folder = TempDir::new().unwrap();
     let snapshot = snapshot(folder.path(), people);
     let key = BoundingKey::from_bytes(KEY);
-    let sealed = super::super::bound_and_count(plan, &snapshot, key, (threads, None)).unwrap();
+    let sealed = crate::count::bound_and_count(plan, &snapshot, key, (threads, None)).unwrap();
     sealed.into_counters().tables.into_iter().map(Counts::whole).collect()
 }
 

@@ -7,13 +7,13 @@ use publication::dimension::{Codes, Dimension, Field};
 use publication::product::Properties;
 use publication::{Measure, View};
 use reference::Level;
+use support::float;
 
 use super::known::{STEPS_AN_OCTAVE, Shown, Size};
 use crate::forecast::BOUND_OVER_MEAN;
 use crate::forecast::typical::{self, Split};
 use crate::plan::{Family, Marginal, PrivatePlan};
 use crate::policy::clip;
-use crate::policy::margins::float;
 use crate::policy::paired_sites::PAIRED_SITES;
 use crate::product::Product;
 

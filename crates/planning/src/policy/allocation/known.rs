@@ -5,8 +5,7 @@ use std::collections::BTreeMap;
 use publication::dimension::Dimension;
 use publication::{ALL, Measure, Publication, Row};
 use reference::Level;
-
-use crate::policy::margins::float;
+use support::float;
 
 /// Sizes of cells are told apart by factors of √2.
 pub(super) const STEPS_AN_OCTAVE: f64 = 2.0;

@@ -19,8 +19,8 @@ const ROWS: (usize, usize) = (4, 8);
 
 /// Some of the figures that lead a place's page. Each panel lists the area's own districts first, and names them in `more`.
 pub fn panels(tables: &Tables<'_, '_>, zone: &OwnZone, most: usize) -> Result<Vec<Panel>> {
-    let shelf = tables.shelf;
-    let (gazetteer, everybody) = (&shelf.visit.portal.gazetteer, [Subject::everybody()]);
+    let context = tables.context;
+    let (gazetteer, everybody) = (&context.page_request.portal.gazetteer, [Subject::everybody()]);
     let sectors = || zone.members().filter_map(|it| gazetteer.geography.sectors.get(it));
     let Some(middle) = crate::gazetteer::mean(sectors()) else { return Ok(Vec::new()) };
     let own: BTreeSet<&str> = sectors()
@@ -37,7 +37,7 @@ pub fn panels(tables: &Tables<'_, '_>, zone: &OwnZone, most: usize) -> Result<Ve
         }
         let by = &[Key(Dimension::PresentIn), Key(Dimension::District)];
         let Some(view) = tables.view(&Preset { by, ..preset }, &everybody)? else { continue };
-        let panel = shelf.among(
+        let panel = context.among(
             &view.lines[0],
             &near,
             Panel { more: json!({ "own": own }), ..view.blank(preset.id, Form::Bars) },

@@ -4,7 +4,8 @@ use std::fs;
 
 use error::{Code, Error, Result, io_error};
 use serde::{Deserialize, Serialize};
-use vault::instance::{Instance, listed, write_new};
+use support::replace_file;
+use vault::instance::{Instance, listed};
 
 use super::{Drawing, Fitted};
 
@@ -65,11 +66,9 @@ impl Request {
         let folder = instance.root.join(FOLDER);
         fs::create_dir_all(&folder).map_err(|cause| io_error("create", &folder, &cause))?;
         let name = blake3::hash(format!("{}\n{}", self.partner, self.zone.name).as_bytes());
-        let (path, new) =
-            (folder.join(format!("{name}.json")), folder.join(format!("{}.new", self.digest())));
+        let path = folder.join(format!("{name}.json"));
         let text =
             serde_json::to_string(self).map_err(|cause| Error::fault_from(Code::F20, cause))?;
-        write_new(&new, &text)?;
-        fs::rename(&new, &path).map_err(|cause| io_error("write", &path, &cause))
+        replace_file(&path, text).map_err(|cause| io_error("write", &path, &cause))
     }
 }

@@ -13,12 +13,12 @@ use serde_json::json;
 use super::question::{Counts, Part, Rows, Statement, one_of};
 use super::target::Target;
 use super::{Draft, Row, released};
-use crate::brief::Shelf;
+use crate::brief::PageContext;
 use crate::cells::Cell;
 use crate::find;
 use crate::page::Answer;
+use crate::page_request::{PageRequest, RequestExtension};
 use crate::pages::site::members;
-use crate::visit::{Visit, Visiting};
 
 const FIELDS: [&str; 5] = ["site1", "site2", "site3", "site4", "site5"];
 
@@ -26,20 +26,23 @@ const FIELDS: [&str; 5] = ["site1", "site2", "site3", "site4", "site5"];
 const AT_LEAST_ONE: &str = "at least one";
 const AT_LEAST_TWO: &str = "at least two";
 
-pub async fn show(Extension(visit): Visiting, method: Method) -> Answer<Response> {
-    super::answer(&visit, &method, draft, finish).await
+pub async fn show(Extension(page_request): RequestExtension, method: Method) -> Answer<Response> {
+    super::answer(&page_request, &method, draft, finish).await
 }
 
 /// The sites that were ticked in a ranking or typed, each once, and the texts that name none.
-fn chosen<'page>(shelf: &Shelf<'page>) -> (Vec<&'page str>, Vec<&'page str>) {
-    let (visit, mut unknown) = (shelf.visit, Vec::new());
-    let listed = visit.portal.service.run().policy.sites.sites.iter().filter(|it| !it.sensitive);
+fn chosen<'page>(context: &PageContext<'page>) -> (Vec<&'page str>, Vec<&'page str>) {
+    let (page_request, mut unknown) = (context.page_request, Vec::new());
+    let listed =
+        page_request.portal.service.run().policy.sites.sites.iter().filter(|it| !it.sensitive);
     let mut sites: Vec<&str> = listed
         .map(|it| it.domain.as_str())
-        .filter(|it| !visit.field(&format!("with.{it}")).is_empty())
+        .filter(|it| !page_request.field(&format!("with.{it}")).is_empty())
         .collect();
-    for typed in FIELDS.map(|it| visit.field(it).trim()).into_iter().filter(|it| !it.is_empty()) {
-        match find::sites(shelf, typed).first() {
+    for typed in
+        FIELDS.map(|it| page_request.field(it).trim()).into_iter().filter(|it| !it.is_empty())
+    {
+        match find::sites(context, typed).first() {
             Some(site) if sites.contains(&site.domain.as_str()) => {}
             Some(site) => sites.push(&site.domain),
             None => unknown.push(typed),
@@ -48,17 +51,17 @@ fn chosen<'page>(shelf: &Shelf<'page>) -> (Vec<&'page str>, Vec<&'page str>) {
     (sites, unknown)
 }
 
-fn draft(shelf: &Shelf<'_>, target: &Target) -> Result<Draft> {
-    let (sites, unknown) = chosen(shelf);
+fn draft(context: &PageContext<'_>, target: &Target) -> Result<Draft> {
+    let (sites, unknown) = chosen(context);
     let is_complete = unknown.is_empty() && (2..=FIELDS.len()).contains(&sites.len());
     let (mut rows, mut statement) = (Vec::new(), None);
     if is_complete && target.is_everybody() {
-        rows = of_overlap(shelf, &sites)?;
+        rows = of_overlap(context, &sites)?;
     }
     if is_complete && rows.is_empty() {
-        rows = released::rows(shelf, Dimension::Site, target)?;
+        rows = released::rows(context, Dimension::Site, target)?;
         rows.retain(|it| sites.contains(&it.code.as_str()));
-        statement = Some(question(shelf, target, &sites));
+        statement = Some(question(context, target, &sites));
     }
     Ok(Draft {
         template: "joint_reach.html",
@@ -71,8 +74,8 @@ fn draft(shelf: &Shelf<'_>, target: &Target) -> Result<Draft> {
     })
 }
 
-fn question(shelf: &Shelf<'_>, target: &Target, sites: &[&str]) -> Statement {
-    let (mut statement, any) = (Statement::new(shelf, target), one_of("site", sites));
+fn question(context: &PageContext<'_>, target: &Target, sites: &[&str]) -> Statement {
+    let (mut statement, any) = (Statement::new(context, target), one_of("site", sites));
     let days = statement.days.as_ref().map(|it| format!(" AND {it}")).unwrap_or_default();
     let several = format!(
         "{any} AND subscriber_id IN (SELECT subscriber_id FROM visit WHERE {any}{days} GROUP BY subscriber_id HAVING COUNT(DISTINCT site) >= 2)"
@@ -84,9 +87,9 @@ fn question(shelf: &Shelf<'_>, target: &Target, sites: &[&str]) -> Statement {
 }
 
 /// The rows from a released list that has all these sites; none if a combination with any of them is withheld.
-fn of_overlap(shelf: &Shelf<'_>, sites: &[&str]) -> Result<Vec<Row>> {
-    let Some(request) = released::everybody(shelf)? else { return Ok(Vec::new()) };
-    let Some(listed) = shelf.estimator.estimate(&request.clone().by(Dimension::Combination))?
+fn of_overlap(context: &PageContext<'_>, sites: &[&str]) -> Result<Vec<Row>> {
+    let Some(request) = released::everybody(context)? else { return Ok(Vec::new()) };
+    let Some(listed) = context.estimator.estimate(&request.clone().by(Dimension::Combination))?
     else {
         return Ok(Vec::new());
     };
@@ -96,14 +99,15 @@ fn of_overlap(shelf: &Shelf<'_>, sites: &[&str]) -> Result<Vec<Row>> {
         let request = request
             .clone()
             .only(Dimension::Combination, with_at_least(&combinations, sites, counted, least));
-        let people = shelf
+        let people = context
             .figure(&request)?
             .filter(|people| people.value().is_some() && !people.lacks_parts);
-        let row = Row::of(shelf.visit, code).with_reach(shelf.figure(&request.of(&REACH))?);
+        let row =
+            Row::of(context.page_request, code).with_reach(context.figure(&request.of(&REACH))?);
         Ok(people.map(|people| Row { people: Some(Cell::of(&people)), ..row }))
     };
     // A site has the same audience here as on its own page.
-    let alone = released::rows(shelf, Dimension::Site, &Target::default())?;
+    let alone = released::rows(context, Dimension::Site, &Target::default())?;
     let of_site = |site: &&str| match alone.iter().find(|row| row.code == *site) {
         Some(row) => Ok(Some(row.clone())),
         None => row(site, &[site], 1),
@@ -130,10 +134,10 @@ fn with_at_least<'all>(
     combinations.iter().copied().filter(is_wanted).collect()
 }
 
-fn finish(visit: &Visit, draft: &mut Draft, counts: Option<&Counts>) {
+fn finish(page_request: &PageRequest, draft: &mut Draft, counts: Option<&Counts>) {
     let rows = counts.map_or_else(
         || std::mem::take(&mut draft.rows),
-        |it| it.rows(visit, Part::People, Part::Base),
+        |it| it.rows(page_request, Part::People, Part::Base),
     );
     let mut rows: BTreeMap<String, Row> =
         rows.into_iter().map(|it| (it.code.clone(), it)).collect();
@@ -149,8 +153,9 @@ fn finish(visit: &Visit, draft: &mut Draft, counts: Option<&Counts>) {
         .filter(|(name, _)| FIELDS.contains(name))
         .map(|(_, site)| site.as_str());
     let codes = [AT_LEAST_ONE, AT_LEAST_TWO].into_iter().chain(sites);
-    draft.rows =
-        codes.map(|code| rows.remove(code).unwrap_or_else(|| Row::of(visit, code))).collect();
+    draft.rows = codes
+        .map(|code| rows.remove(code).unwrap_or_else(|| Row::of(page_request, code)))
+        .collect();
 }
 
 #[cfg(test)]

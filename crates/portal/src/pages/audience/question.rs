@@ -18,11 +18,11 @@ use server::Asker;
 use super::menu::{self, Menu};
 use super::target::Target;
 use super::{Row, floor, released};
-use crate::brief::Shelf;
+use crate::brief::PageContext;
 use crate::cells::Cell;
 use crate::page::{Answer, Refusal};
+use crate::page_request::PageRequest;
 use crate::pages::{console, shown};
-use crate::visit::Visit;
 
 /// What one `SELECT` counts.
 #[derive(Clone, Copy)]
@@ -95,11 +95,11 @@ pub fn one_of(column: &str, values: &[&str]) -> String {
 
 impl Statement {
     /// The statement that counts an audience's web users.
-    pub fn new(shelf: &Shelf<'_>, target: &Target) -> Self {
-        let release = released::leading(shelf);
+    pub fn new(context: &PageContext<'_>, target: &Target) -> Self {
+        let release = released::leading(context);
         let month = release
             .map(|it| &it.period)
-            .or(shelf.month.as_ref())
+            .or(context.month.as_ref())
             .and_then(|it| it.parse::<Period>().ok());
         let days = month.map(|month| {
             let loaded = release.and_then(publication::Manifest::days);
@@ -170,21 +170,23 @@ impl Statement {
     }
 
     /// Asks at the accuracy of the form, which charges it and stores the answer.
-    pub async fn pay(&self, visit: &Visit) -> Answer<()> {
-        let within =
-            Some(visit.field("within")).filter(|it| !it.is_empty()).map(str::parse).transpose()?;
-        let asker = Asker { within, weighted: self.is_weighted, ..console::asker(visit)? };
-        visit.portal.service.answered(&asker, self.sql()).await?;
+    pub async fn pay(&self, page_request: &PageRequest) -> Answer<()> {
+        let within = Some(page_request.field("within"))
+            .filter(|it| !it.is_empty())
+            .map(str::parse)
+            .transpose()?;
+        let asker = Asker { within, weighted: self.is_weighted, ..console::asker(page_request)? };
+        page_request.portal.service.answered(&asker, self.sql()).await?;
         Ok(())
     }
 
     /// The prices, and the answer if it is free. A refusal is part of the page, which still has what is released.
-    pub async fn look_up(&self, visit: &Visit) -> Answer<Outcome> {
-        if !visit.login()?.user.role.may(Act::Questions) {
-            let offer = match visit
+    pub async fn look_up(&self, page_request: &PageRequest) -> Answer<Outcome> {
+        if !page_request.login()?.user.role.may(Act::Questions) {
+            let offer = match page_request
                 .portal
                 .service
-                .quote_for_analyst(&console::asker(visit)?, self.sql())
+                .quote_for_analyst(&console::asker(page_request)?, self.sql())
                 .await
             {
                 Ok((quote, remaining)) => {
@@ -198,16 +200,16 @@ impl Statement {
             };
             return Ok(Outcome { offer, counts: None });
         }
-        match self.priced(visit).await {
-            Err(Refusal::Told(_, told)) => {
+        match self.priced(page_request).await {
+            Err(Refusal::Page(_, told)) => {
                 Ok(Outcome { offer: json!({ "refusal": told }), counts: None })
             }
             outcome => outcome,
         }
     }
 
-    async fn priced(&self, visit: &Visit) -> Answer<Outcome> {
-        let (service, asker) = (visit.portal.service, console::asker(visit)?);
+    async fn priced(&self, page_request: &PageRequest) -> Answer<Outcome> {
+        let (service, asker) = (page_request.portal.service, console::asker(page_request)?);
         let prices = service.quote(&asker, self.sql()).await?.prices;
         // The most accurate comes first.
         let stored = prices.iter().find(|it| it.rho.is_none());
@@ -218,8 +220,8 @@ impl Statement {
             let plain = Asker { within, ..asker.clone() };
             let printed = Asker { ranges: true, weighted: self.is_weighted, ..plain.clone() };
             counts = Some(Counts {
-                customers: self.numbers(visit, &plain).await?,
-                printed: self.numbers(visit, &printed).await?,
+                customers: self.numbers(page_request, &plain).await?,
+                printed: self.numbers(page_request, &printed).await?,
             });
         }
         let remaining = service.reading(&asker, |session, _| session.remaining()).await?;
@@ -232,9 +234,9 @@ impl Statement {
         Ok(Outcome { offer, counts })
     }
 
-    async fn numbers(&self, visit: &Visit, asker: &Asker) -> Answer<Numbers> {
+    async fn numbers(&self, page_request: &PageRequest, asker: &Asker) -> Answer<Numbers> {
         let mut numbers = Numbers::new();
-        for batch in visit.portal.service.answered(asker, self.sql()).await?.rows {
+        for batch in page_request.portal.service.answered(asker, self.sql()).await?.rows {
             let (batch, time) =
                 (batch?, ["minutes", "visits"].into_iter().filter(|_| self.has_time));
             time.chain(["people"]).try_for_each(|measure| read(&batch, measure, &mut numbers))?;
@@ -270,30 +272,36 @@ fn read(batch: &RecordBatch, measure: &'static str, numbers: &mut Numbers) -> Re
 }
 
 impl Counts {
-    fn estimate(&self, visit: &Visit, part: Part, code: &str, measure: &str) -> Option<Estimate> {
+    fn estimate(
+        &self,
+        page_request: &PageRequest,
+        part: Part,
+        code: &str,
+        measure: &str,
+    ) -> Option<Estimate> {
         let number = |numbers: &Numbers| numbers.get(part.name())?.get(code)?.get(measure).copied();
         let name = format!("{} {code} {measure}", part.name());
         Some(Estimate::of_question(
             &name,
             number(&self.printed)?,
             number(&self.customers)?,
-            floor(visit),
+            floor(page_request),
         ))
     }
 
     /// The code and the people of each published group.
-    pub fn people(&self, visit: &Visit) -> Vec<(&str, Estimate)> {
+    pub fn people(&self, page_request: &PageRequest) -> Vec<(&str, Estimate)> {
         let codes = self.printed.get(Part::People.name()).into_iter().flat_map(BTreeMap::keys);
         codes
             .filter_map(|code| {
-                Some((code.as_str(), self.estimate(visit, Part::People, code, "people")?))
+                Some((code.as_str(), self.estimate(page_request, Part::People, code, "people")?))
             })
             .collect()
     }
 
     /// A row for each published group of `people`, with its reach in `base`.
-    pub fn rows(&self, visit: &Visit, people: Part, base: Part) -> Vec<Row> {
-        let estimate = |part, code: &str, measure| self.estimate(visit, part, code, measure);
+    pub fn rows(&self, page_request: &PageRequest, people: Part, base: Part) -> Vec<Row> {
+        let estimate = |part, code: &str, measure| self.estimate(page_request, part, code, measure);
         let row = |code: &String| {
             let users = estimate(people, code, "people")?;
             let per_user = |measure| {
@@ -303,7 +311,7 @@ impl Counts {
                 people: Some(Cell::of(&users)),
                 minutes: per_user("minutes"),
                 visits: per_user("visits"),
-                ..Row::of(visit, code)
+                ..Row::of(page_request, code)
                     .with_reach(estimate(base, "", "people").map(|all| users.percent_of(&all)))
             })
         };

@@ -13,11 +13,11 @@ use serde_json::json;
 use super::question::{Counts, Part, Rows, Statement, one_of};
 use super::target::Target;
 use super::{Draft, Row, compare, released};
-use crate::brief::Shelf;
+use crate::brief::PageContext;
 use crate::cells::Cell;
 use crate::page::Answer;
+use crate::page_request::{PageRequest, RequestExtension};
 use crate::pages::shown;
-use crate::visit::{Visit, Visiting};
 
 /// The choice of `category` that lists the categories themselves.
 const CATEGORIES: &str = "*";
@@ -31,30 +31,35 @@ const LENGTHS: [&str; 4] = ["10", "50", "200", "all"];
 /// How many sites of its category stand beside a site.
 const RIVALS: usize = 5;
 
-pub async fn show(Extension(visit): Visiting, method: Method) -> Answer<Response> {
-    super::answer(&visit, &method, draft, finish).await
+pub async fn show(Extension(page_request): RequestExtension, method: Method) -> Answer<Response> {
+    super::answer(&page_request, &method, draft, finish).await
 }
 
-fn draft(shelf: &Shelf<'_>, target: &Target) -> Result<Draft> {
-    let (visit, partner) = (shelf.visit, &shelf.source.partner);
-    let sites = visit.portal.service.run().policy.sites.sites.iter().filter(|it| !it.sensitive);
+fn draft(context: &PageContext<'_>, target: &Target) -> Result<Draft> {
+    let (page_request, partner) = (context.page_request, &context.source.partner);
+    let sites =
+        page_request.portal.service.run().policy.sites.sites.iter().filter(|it| !it.sensitive);
     let categories: BTreeSet<&str> = sites.clone().map(|it| it.category.as_str()).collect();
-    let chosen = if partner.authority.is_some() { CATEGORIES } else { visit.field("category") };
+    let chosen =
+        if partner.authority.is_some() { CATEGORIES } else { page_request.field("category") };
     let (by, category) = (
         if chosen == CATEGORIES { Dimension::Category } else { Dimension::Site },
         categories.get(chosen),
     );
-    let mut everybody = released::of_everybody(shelf, by)?;
-    let mut rows =
-        if target.is_everybody() { everybody.clone() } else { released::rows(shelf, by, target)? };
+    let mut everybody = released::of_everybody(context, by)?;
+    let mut rows = if target.is_everybody() {
+        everybody.clone()
+    } else {
+        released::rows(context, by, target)?
+    };
     for list in [&mut rows, &mut everybody] {
         list.retain(|it| category.is_none_or(|own| it.category == *own));
     }
-    let asks = shown::chosen(&["", "people", "time"], visit.field("ask"), "");
+    let asks = shown::chosen(&["", "people", "time"], page_request.field("ask"), "");
     rank(&mut everybody, "");
     let is_shorter = |it: &&str| it.parse().ok().is_none_or(|own: usize| own < everybody.len());
     let lengths: Vec<&str> = LENGTHS.into_iter().rev().filter(is_shorter).collect();
-    let length = shown::chosen(&lengths, visit.field("top"), "50");
+    let length = shown::chosen(&lengths, page_request.field("top"), "50");
     let statement = (rows.is_empty() || !asks.is_empty()).then(|| {
         let (groups, condition) = if let Ok(most) = length.parse() {
             let largest: Vec<&str> =
@@ -65,7 +70,7 @@ fn draft(shelf: &Shelf<'_>, target: &Target) -> Result<Draft> {
         } else {
             (if by == Dimension::Site { sites.count() } else { categories.len() }, None)
         };
-        let mut statement = Statement::new(shelf, target);
+        let mut statement = Statement::new(context, target);
         (statement.has_time, statement.groups) = (asks == "time", groups.try_into().ok());
         statement.add(Part::People, Rows::By(by.name()), condition.as_ref());
         if everybody.is_empty() && !target.is_everybody() && partner.places.is_none() {
@@ -74,8 +79,8 @@ fn draft(shelf: &Shelf<'_>, target: &Target) -> Result<Draft> {
         }
         statement
     });
-    let order = shown::chosen(&ORDERS, visit.field("order"), "");
-    let explorer = released::in_explorer(shelf, by, category.unwrap_or(&""), target);
+    let order = shown::chosen(&ORDERS, page_request.field("order"), "");
+    let explorer = released::in_explorer(context, by, category.unwrap_or(&""), target);
     Ok(Draft {
         template: "audience.html",
         path: "/audience",
@@ -83,7 +88,7 @@ fn draft(shelf: &Shelf<'_>, target: &Target) -> Result<Draft> {
             ("category", chosen),
             ("order", order),
             ("ask", asks),
-            ("top", visit.field("top")),
+            ("top", page_request.field("top")),
         ]
         .map(|(name, value)| (name, value.to_owned()))
         .into(),
@@ -94,17 +99,17 @@ fn draft(shelf: &Shelf<'_>, target: &Target) -> Result<Draft> {
     })
 }
 
-fn finish(visit: &Visit, draft: &mut Draft, counts: Option<&Counts>) {
-    let has_own_time = counts.is_some() && visit.field("ask") == "time";
+fn finish(page_request: &PageRequest, draft: &mut Draft, counts: Option<&Counts>) {
+    let has_own_time = counts.is_some() && page_request.field("ask") == "time";
     if let Some(counts) = counts {
-        draft.rows = counts.rows(visit, Part::People, Part::Base);
-        draft.everybody.extend(counts.rows(visit, Part::AllPeople, Part::AllBase));
+        draft.rows = counts.rows(page_request, Part::People, Part::Base);
+        draft.everybody.extend(counts.rows(page_request, Part::AllPeople, Part::AllBase));
     }
     compare(&mut draft.rows, &draft.everybody, has_own_time);
     if draft.values["target"]["is_everybody"] == true {
         draft.rows.iter_mut().for_each(|it| it.index = None);
     }
-    rank(&mut draft.rows, shown::chosen(&ORDERS, visit.field("order"), ""));
+    rank(&mut draft.rows, shown::chosen(&ORDERS, page_request.field("order"), ""));
     // A large site can be hidden to protect a small group, and a ranking without it would mislead.
     let listed: BTreeSet<&str> = draft.rows.iter().map(|it| it.code.as_str()).collect();
     rank(&mut draft.everybody, "");
@@ -137,8 +142,8 @@ fn rank(rows: &mut [Row], order: &str) {
 }
 
 /// Some sites among the largest of the first one's category.
-pub fn rivals(shelf: &Shelf<'_>, sites: &[&Site]) -> Result<Vec<Row>> {
-    let (mut all, mut rows) = (released::of_everybody(shelf, Dimension::Site)?, Vec::new());
+pub fn rivals(context: &PageContext<'_>, sites: &[&Site]) -> Result<Vec<Row>> {
+    let (mut all, mut rows) = (released::of_everybody(context, Dimension::Site)?, Vec::new());
     rank(&mut all, "");
     for row in all {
         let is_rival =

@@ -8,7 +8,7 @@ use serde_json::Value;
 use super::Row;
 use crate::brief::{Form, Label, Panel, Series};
 use crate::page::{Answer, CSV, attachment};
-use crate::visit::Visit;
+use crate::page_request::PageRequest;
 
 /// The column of each figure, and its decimals.
 const FIGURES: [(&str, usize); 5] = [
@@ -20,9 +20,13 @@ const FIGURES: [(&str, usize); 5] = [
 ];
 
 /// `page` has the values that the template would get.
-pub fn download(visit: &Visit, page: &Value, rows: &[Row]) -> Answer<Response> {
+pub fn download(page_request: &PageRequest, page: &Value, rows: &[Row]) -> Answer<Response> {
     let file = written(page, rows).map_err(|cause| Error::fault_from(Code::F20, cause))?;
-    Ok(attachment("audience.csv", CSV, visit.portal.service.delivered(&visit.reader()?, file)?))
+    Ok(attachment(
+        "audience.csv",
+        CSV,
+        page_request.portal.service.delivered(&page_request.reader()?, file)?,
+    ))
 }
 
 fn written(page: &Value, rows: &[Row]) -> csv::Result<Vec<u8>> {

@@ -8,7 +8,7 @@ use publication::dimension::Dimension;
 use reference::{AgeBand, Level};
 use serde_json::{Value, json};
 
-use crate::brief::Shelf;
+use crate::brief::PageContext;
 
 /// The fields of a form that say whom it is about, and when.
 pub const FIELDS: [&str; 5] = ["youngest", "oldest", "gender", "home", "month"];
@@ -32,8 +32,8 @@ struct Home {
 
 impl Target {
     /// The choices of a request; `None` if one is not on offer.
-    pub fn of(shelf: &Shelf<'_>) -> Option<Self> {
-        let chosen = |name| Some(shelf.visit.field(name)).filter(|it| !it.is_empty());
+    pub fn of(context: &PageContext<'_>) -> Option<Self> {
+        let chosen = |name| Some(context.page_request.field(name)).filter(|it| !it.is_empty());
         let bands = AgeBand::ALL.map(AgeBand::label);
         let band = |name, usual| {
             chosen(name).map_or(Some(usual), |own| bands.iter().position(|it| *it == own))
@@ -46,10 +46,10 @@ impl Target {
             target.gender = Some(GENDERS.into_iter().find(|code| *code == own)?);
         }
         if let Some(own) = chosen("home") {
-            target.home = Some(homes(shelf).into_iter().find(|it| it.code == own)?);
-        } else if shelf.source.partner.places.is_some() {
+            target.home = Some(homes(context).into_iter().find(|it| it.code == own)?);
+        } else if context.source.partner.places.is_some() {
             // An agreement for some places allows nothing about everybody.
-            target.home = homes(shelf).first().copied();
+            target.home = homes(context).first().copied();
         }
         Some(target)
     }
@@ -66,21 +66,21 @@ impl Target {
     }
 
     /// The choices, and what else could be chosen.
-    pub fn shown(&self, shelf: &Shelf<'_>) -> Value {
-        let label = |it: Home| shelf.label(it.key, it.code);
-        let mut homes: Vec<_> = homes(shelf).into_iter().map(label).collect();
+    pub fn shown(&self, context: &PageContext<'_>) -> Value {
+        let label = |it: Home| context.label(it.key, it.code);
+        let mut homes: Vec<_> = homes(context).into_iter().map(label).collect();
         homes.sort_by_cached_key(|it| (it.key != Dimension::Region.name(), it.name.clone()));
         json!({
             "ages": self.ages, "gender": self.gender, "home": self.home.map(label),
             "is_everybody": self.is_everybody(), "bands": AgeBand::ALL.map(AgeBand::label), "homes": homes,
-            "is_local": shelf.source.partner.places.is_some(),
+            "is_local": context.source.partner.places.is_some(),
         })
     }
 }
 
 /// The places that the reader's agreement names, and the covered regions and local authorities within it.
-fn homes(shelf: &Shelf<'_>) -> Vec<Home> {
-    let (portal, agreed) = (shelf.visit.portal, shelf.source.partner.places.as_ref());
+fn homes(context: &PageContext<'_>) -> Vec<Home> {
+    let (portal, agreed) = (context.page_request.portal, context.source.partner.places.as_ref());
     let (gazetteer, geography) = (&portal.gazetteer, &portal.gazetteer.geography);
     let keys = [
         Dimension::Region,

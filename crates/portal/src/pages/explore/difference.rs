@@ -11,7 +11,7 @@ use publication::dimension::Dimension;
 use serde::Serialize;
 use serde_json::{Value, json};
 
-use crate::brief::{Axis, Label, Line, Panel, Series, Shelf, View};
+use crate::brief::{Axis, Label, Line, PageContext, Panel, Series, View};
 use crate::cells::{Cell, Change};
 
 /// What the names of the two sides' fields begin with.
@@ -41,12 +41,12 @@ pub fn is_field(name: &str) -> bool {
 }
 
 /// The choices of a panel, and the results of those that the request has ticked; null for a single figure.
-pub fn describe(shelf: &Shelf<'_>, view: &View<'_>, panel: &Panel) -> Result<Value> {
+pub fn describe(context: &PageContext<'_>, view: &View<'_>, panel: &Panel) -> Result<Value> {
     let Some(line) = view.lines.first().filter(|_| view.published().nth(1).is_some()) else {
         return Ok(Value::Null);
     };
-    let rows = choices(shelf, "row", panel.rows.iter().take(ROWS_MAX).cloned());
-    let columns = choices(shelf, "column", panel.series.iter().map(|it| column_label(panel, it)));
+    let rows = choices(context, "row", panel.rows.iter().take(ROWS_MAX).cloned());
+    let columns = choices(context, "column", panel.series.iter().map(|it| column_label(panel, it)));
     let mut results = Vec::new();
     for of_rows in sides_of(&rows) {
         for of_columns in sides_of(&columns) {
@@ -58,7 +58,7 @@ pub fn describe(shelf: &Shelf<'_>, view: &View<'_>, panel: &Panel) -> Result<Val
     let is_cut = results.len() > RESULTS_MAX;
     results.truncate(RESULTS_MAX);
     let table =
-        Table { shelf, view, panel, rows: &rows, columns: &columns, request: &line.request };
+        Table { context, view, panel, rows: &rows, columns: &columns, request: &line.request };
     let mut results: Vec<Value> = results
         .iter()
         .map(|(rows, columns)| table.compare(rows, columns))
@@ -72,7 +72,7 @@ pub fn describe(shelf: &Shelf<'_>, view: &View<'_>, panel: &Panel) -> Result<Val
     }
     Ok(json!({
         "results": results, "rows": rows, "columns": columns, "is_cut": is_cut,
-        "is_asked": shelf.visit.fields().any(|(name, _)| is_field(name)),
+        "is_asked": context.page_request.fields().any(|(name, _)| is_field(name)),
     }))
 }
 
@@ -83,11 +83,16 @@ fn column_label(panel: &Panel, series: &Series) -> Label {
     Label::chain(labels.cloned().collect::<Vec<_>>().into_iter()).unwrap_or_default()
 }
 
-fn choices(shelf: &Shelf<'_>, kind: &str, labels: impl Iterator<Item = Label>) -> Vec<Choice> {
+fn choices(
+    context: &PageContext<'_>,
+    kind: &str,
+    labels: impl Iterator<Item = Label>,
+) -> Vec<Choice> {
     let choice = |label: Label| {
         let codes: Vec<&str> = label.links().map(Label::token).collect();
         let field = format!("{kind}.{}", codes.join("."));
-        let is_ticked = SIDES.map(|side| !shelf.visit.field(&format!("{side}{field}")).is_empty());
+        let is_ticked =
+            SIDES.map(|side| !context.page_request.field(&format!("{side}{field}")).is_empty());
         Choice { field, label, is_ticked }
     };
     labels.map(choice).collect()
@@ -110,7 +115,7 @@ fn sides_of(choices: &[Choice]) -> Vec<Sides> {
 }
 
 struct Table<'all, 'page> {
-    shelf: &'all Shelf<'page>,
+    context: &'all PageContext<'page>,
     view: &'all View<'all>,
     panel: &'all Panel,
     rows: &'all [Choice],
@@ -128,7 +133,7 @@ impl Table<'_, '_> {
         let is_over_time = differ_in_time(self.rows, rows) || differ_in_time(self.columns, columns);
         let comparison = match self.of_two_periods(rows, columns)? {
             Some(comparison) => comparison,
-            None => self.shelf.estimator.difference(&first, &second, is_over_time),
+            None => self.context.estimator.difference(&first, &second, is_over_time),
         };
         let side = |side: usize, estimate: &Estimate| {
             json!({
@@ -182,13 +187,13 @@ impl Table<'_, '_> {
             let (&[row], &[column]) = (&rows[side][..], &columns[side][..]) else { return None };
             let series = &self.panel.series[column];
             let line = &self.view.lines[series.cells[row].line?];
-            request_of_cell(self.shelf, line, &series.estimates[row].labels)
+            request_of_cell(self.context, line, &series.estimates[row].labels)
         };
         let Some((first, second)) = request_of(0).zip(request_of(1)) else { return Ok(None) };
         if first.form != Form::Count || first.filters != second.filters {
             return Ok(None);
         }
-        let answer = self.shelf.estimator.estimate(&first.against(Against::When(second.when)))?;
+        let answer = self.context.estimator.estimate(&first.against(Against::When(second.when)))?;
         Ok(answer.and_then(|mut answer| answer.estimates.pop()?.comparison))
     }
 }
@@ -207,14 +212,14 @@ fn joined(mut parts: Vec<Estimate>, is_sum: bool) -> Estimate {
 }
 
 /// The request for the one figure of a line that has these labels.
-fn request_of_cell(shelf: &Shelf<'_>, line: &Line, labels: &[String]) -> Option<Request> {
+fn request_of_cell(context: &PageContext<'_>, line: &Line, labels: &[String]) -> Option<Request> {
     let mut axes: Vec<(&Axis, &String)> = line.axes.iter().zip(labels).collect();
     axes.sort_by_key(|(axis, _)| !axis.is_of_periods());
     axes.into_iter().try_fold(line.request.clone(), |request, (axis, label)| match axis {
         Axis::Key(Dimension::Day) => Some(request.during(When::Days(vec![label.parse().ok()?]))),
         Axis::Key(key) => Some(request.only(*key, [label])),
         _ => {
-            let mut slices = axis.slices(shelf, &request).into_iter();
+            let mut slices = axis.slices(context, &request).into_iter();
             slices.find(|slice| slice.code == *label).map(|slice| slice.request)
         }
     })

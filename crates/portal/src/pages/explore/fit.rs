@@ -129,6 +129,6 @@ pub fn estimated<'page>(tables: &Tables<'_, 'page>, mut query: Query) -> Result<
     if let Some(line) = subjects.served.first() {
         query.when = line.request.when.clone();
     }
-    let view = View::of(tables.shelf, std::mem::take(&mut subjects.served))?;
+    let view = View::of(tables.context, std::mem::take(&mut subjects.served))?;
     Ok(Fitted { query, view, subjects, dropped: Vec::new() })
 }

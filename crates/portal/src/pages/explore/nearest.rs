@@ -7,6 +7,7 @@ use error::Result;
 use estimator::measure::{DAILY_TRIPS, DAILY_VISITORS, PEOPLE, PRESENT, TRIPS, VISITORS};
 use estimator::{Form, Measure, State};
 use publication::dimension::Dimension;
+use support::float;
 
 use super::fit::{Fitted, estimated, fit};
 use crate::brief::query::{Query, family_of};
@@ -23,7 +24,6 @@ pub fn is_of_people(measure: &Measure) -> bool {
 /// How much of a view is hidden, or is a sum that lacks hidden parts. A long list of names always lacks its smallest, which
 /// counts only if it has none.
 pub fn hidden_share(view: &View<'_>) -> f64 {
-    let float = |count: usize| u32::try_from(count).map_or(f64::MAX, f64::from);
     let measured =
         view.entries.iter().filter(|entry| entry.estimate.state != State::NotMeasured).count();
     match view.published().filter(|entry| !entry.estimate.lacks_parts).count() {

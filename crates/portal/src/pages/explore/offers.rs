@@ -61,7 +61,7 @@ pub fn form(
     let (usual, families) = measures(tables, query)?;
     // A choice that is only a question stays chosen, so that its price stays on the page.
     let is_priced =
-        may_ask && Question::of(tables.shelf, asked).is_some() && asked.measure == query.measure;
+        may_ask && Question::of(tables.context, asked).is_some() && asked.measure == query.measure;
     let chosen = if is_priced { &asked.axes } else { &query.axes };
     let when =
         if is_priced && matches!(asked.when, When::Days(_)) { &asked.when } else { &query.when };
@@ -79,7 +79,7 @@ pub fn form(
         }));
     }
     let (mut days, mut months) =
-        (days_of(tables, query.measure), tables.shelf.estimator.months(query.measure));
+        (days_of(tables, query.measure), tables.context.estimator.months(query.measure));
     // A zone has no figures of the months before it was added.
     if query.subjects.iter().flat_map(|subject| &subject.anchors).any(|anchor| anchor.key.is_zone())
         && fitted.is_some()
@@ -90,7 +90,7 @@ pub fn form(
         days.retain(|day| months.iter().any(|month| month.contains(*day)));
     }
     let months: Vec<String> = months.iter().map(ToString::to_string).collect();
-    let weeks: Vec<When> = whole_weeks(&days, tables.shelf.calendar())
+    let weeks: Vec<When> = whole_weeks(&days, tables.context.calendar())
         .into_iter()
         .map(|start| When::Days(week_from(start).collect()))
         .collect();
@@ -153,7 +153,7 @@ fn days_of(tables: &Tables<'_, '_>, measure: &Measure) -> BTreeSet<Date> {
     let releases = measure
         .measured_by()
         .into_iter()
-        .flat_map(|product| tables.shelf.source.readable.releases(product));
+        .flat_map(|product| tables.context.source.readable.releases(product));
     releases.flat_map(measured_days).collect()
 }
 
@@ -203,7 +203,7 @@ fn breakdowns_after(
 ) -> Result<Vec<Breakdown>> {
     let (mut offered, has_weeks) = (
         Vec::new(),
-        !whole_weeks(&days_of(tables, query.measure), tables.shelf.calendar()).is_empty(),
+        !whole_weeks(&days_of(tables, query.measure), tables.context.calendar()).is_empty(),
     );
     let larger =
         super::nearest::with_larger_subjects(tables, query).filter(|_| is_of_people(query.measure));
@@ -214,7 +214,7 @@ fn breakdowns_after(
         let is_priced = found.is_none()
             && may_ask
             && axis.key().is_some()
-            && Question::of(tables.shelf, &longer).is_some();
+            && Question::of(tables.context, &longer).is_some();
         let measure = found.filter(|name| *name != query.measure.name);
         let of_larger = larger
             .iter()
@@ -278,8 +278,9 @@ fn narrowings(tables: &Tables<'_, '_>, query: &Query) -> Result<Vec<Narrowing>> 
                 .to_owned(),
             last: last.to_owned(),
             has_span: query.measure.adds_over(in_table) && !is_of_names && labels.len() > 3,
-            labels: is_listed
-                .then(|| labels.iter().map(|label| tables.shelf.label(in_table, label)).collect()),
+            labels: is_listed.then(|| {
+                labels.iter().map(|label| tables.context.label(in_table, label)).collect()
+            }),
             is_needed,
             is_assumed: is_needed && chosen.is_empty(),
         });
@@ -319,7 +320,7 @@ fn add_priced_narrowings(tables: &Tables<'_, '_>, asked: &Query, narrowings: &mu
             first: first.to_owned(),
             last: last.to_owned(),
             has_span: labels.len() > 3,
-            labels: Some(labels.iter().map(|label| tables.shelf.label(key, label)).collect()),
+            labels: Some(labels.iter().map(|label| tables.context.label(key, label)).collect()),
             is_needed: false,
             is_assumed: false,
         });
@@ -352,7 +353,7 @@ fn sample<'page>(
         }
         Line { request: change(request), ..line.clone() }
     });
-    View::of(tables.shelf, line)
+    View::of(tables.context, line)
 }
 
 fn forms(tables: &Tables<'_, '_>, fitted: &Fitted<'_>) -> Result<Vec<&'static str>> {

@@ -16,7 +16,7 @@ use query::view::Meaning;
 use super::fit::{Dropped, Fitted};
 use crate::brief::query::{Condition, End, Query, family_of, form_name};
 use crate::brief::tables::{Lines, SIDE_BY_SIDE, direction_of, filter_of, key_among};
-use crate::brief::{Axis, Entry, Label, Line, Shelf, Subject, View, dates_of, other_period};
+use crate::brief::{Axis, Entry, Label, Line, PageContext, Subject, View, dates_of, other_period};
 use crate::pages::audience::question::{Counts, Statement, one_of};
 use crate::pages::shown;
 use crate::subjects::Names;
@@ -46,9 +46,10 @@ pub const COUNTED: [&Measure; 4] = [&VISITORS, &PEOPLE, &TRAVELLERS, &AUDIENCE];
 
 impl<'page> CountedDays<'page> {
     /// None if no day of the period was measured, or its days lie in two months.
-    fn of(shelf: &Shelf<'page>, measure: &Measure, when: &When) -> Option<Self> {
+    fn of(context: &PageContext<'page>, measure: &Measure, when: &When) -> Option<Self> {
         let (wanted, products) = (dates_of(when), measure.products());
-        let releases = shelf.source.readable.products.iter().flat_map(|product| &product.manifests);
+        let releases =
+            context.source.readable.products.iter().flat_map(|product| &product.manifests);
         let release = releases
             .filter(|release| {
                 release.days().is_some()
@@ -68,8 +69,13 @@ impl<'page> CountedDays<'page> {
     }
 
     /// The period to stand beside it. More days have more different people, so it must have as many, within a tenth.
-    fn other(&self, shelf: &Shelf<'page>, measure: &Measure, against: &Against) -> Option<Self> {
-        let other = Self::of(shelf, measure, &other_period(&self.when, against)?)?;
+    fn other(
+        &self,
+        context: &PageContext<'page>,
+        measure: &Measure,
+        against: &Against,
+    ) -> Option<Self> {
+        let other = Self::of(context, measure, &other_period(&self.when, against)?)?;
         let is_alike = 10 * self.days.len().abs_diff(other.days.len()) <= self.days.len()
             && Break::between(self.release, other.release, Basis::Adults).is_none();
         (is_alike && other.days != self.days).then_some(other)
@@ -78,7 +84,7 @@ impl<'page> CountedDays<'page> {
 
 impl<'page> Question<'page> {
     /// None if SQL has no such view or column, or the days lie in two months.
-    pub fn of(shelf: &Shelf<'page>, query: &Query) -> Option<Self> {
+    pub fn of(context: &PageContext<'page>, query: &Query) -> Option<Self> {
         if [&COMMUTERS, &LOCAL_AUDIENCE, &SHARED_AUDIENCE, &SHARED_PEOPLE].contains(&query.measure)
         {
             return None;
@@ -89,9 +95,9 @@ impl<'page> Question<'page> {
         if query.subjects.len() > SIDE_BY_SIDE {
             return None;
         }
-        let period = CountedDays::of(shelf, measure, &query.when)?;
+        let period = CountedDays::of(context, measure, &query.when)?;
         let other =
-            query.against.as_ref().and_then(|against| period.other(shelf, measure, against));
+            query.against.as_ref().and_then(|against| period.other(context, measure, against));
         let by_date =
             |axis: &Axis| if *axis == Axis::Weekday { Axis::Key(Dimension::Day) } else { *axis };
         // The form sends the kind of day that a month's table needed. Chosen dates have their own kinds.
@@ -119,7 +125,7 @@ impl<'page> Question<'page> {
         for (position, subject) in subjects.enumerate() {
             for end in if query.is_of_flows() { query.ends } else { &[End::From] } {
                 for period in &periods {
-                    question.add(shelf, position, subject, *end, period)?;
+                    question.add(context, position, subject, *end, period)?;
                 }
             }
         }
@@ -145,7 +151,7 @@ impl<'page> Question<'page> {
 
     fn add(
         &mut self,
-        shelf: &Shelf<'_>,
+        context: &PageContext<'_>,
         position: usize,
         subject: Option<&Subject>,
         end: End,
@@ -209,7 +215,7 @@ impl<'page> Question<'page> {
         for condition in &query.conditions {
             let key = in_view(condition.key)
                 .filter(|key| condition.last.is_empty() || listed(*key).is_some())?;
-            let (labels, shown) = labels_of(shelf, key, condition)?;
+            let (labels, shown) = labels_of(context, key, condition)?;
             conditions.push(if key == Dimension::Hour {
                 format!("r.hour IN ({})", labels.join(", "))
             } else {
@@ -241,10 +247,14 @@ impl<'page> Question<'page> {
     }
 
     /// Its view, with the numbers of its answer if there is one.
-    pub fn answered(self, shelf: &Shelf<'_>, counts: Option<&Counts>) -> Result<Fitted<'page>> {
+    pub fn answered(
+        self,
+        context: &PageContext<'_>,
+        counts: Option<&Counts>,
+    ) -> Result<Fitted<'page>> {
         let outages: Vec<Option<f64>> =
-            self.lines.iter().map(|line| self.outage_of(shelf, line)).collect::<Result<_>>()?;
-        let estimates = counts.into_iter().flat_map(|counts| counts.people(shelf.visit));
+            self.lines.iter().map(|line| self.outage_of(context, line)).collect::<Result<_>>()?;
+        let estimates = counts.into_iter().flat_map(|counts| counts.people(context.page_request));
         let entries = estimates.filter_map(|(code, mut estimate)| {
             let mut parts = code.split('|');
             let line: usize = parts.next()?.parse().ok()?;
@@ -258,7 +268,7 @@ impl<'page> Question<'page> {
             })
         });
         let mut entries: Vec<Entry<'page>> = entries.collect();
-        let policy = shelf.visit.portal.service.run().policy;
+        let policy = context.page_request.portal.service.run().policy;
         let codes = Codes::new(&policy.geography, &policy.sites, &policy.coverage);
         // An answer has no order. Bands have that of their lists, hours that of their numbers, and dates that of their text.
         entries.sort_by_cached_key(|entry| {
@@ -280,7 +290,7 @@ impl<'page> Question<'page> {
     }
 
     /// The share of the month in which the masts of a line's place were out, as its releases say of hidden figures too.
-    fn outage_of(&self, shelf: &Shelf<'_>, line: &Line) -> Result<Option<f64>> {
+    fn outage_of(&self, context: &PageContext<'_>, line: &Line) -> Result<Option<f64>> {
         let subject = self.query.subjects.get(line.series.subject);
         let anchor = subject.and_then(|subject| subject.anchors.first());
         let mut outage = None;
@@ -292,7 +302,7 @@ impl<'page> Question<'page> {
             let mut request =
                 Request::new(measure).during(When::Month(self.release_of(line).period.parse()?));
             request.filters.push(place);
-            let released = View::of(shelf, [Line::new(request, [])])?;
+            let released = View::of(context, [Line::new(request, [])])?;
             outage = outage.or(released.entries.iter().find_map(|entry| entry.estimate.outage));
         }
         Ok(outage)
@@ -301,12 +311,12 @@ impl<'page> Question<'page> {
 
 /// The labels of a key of SQL that a condition stands for, and their code on the page.
 fn labels_of(
-    shelf: &Shelf<'_>,
+    context: &PageContext<'_>,
     key: Dimension,
     condition: &Condition,
 ) -> Option<(Vec<String>, String)> {
     if key.level().is_some() || key == Dimension::Site {
-        let codes = Names::new(shelf).ok()?.codes_of(key, &condition.first)?;
+        let codes = Names::new(context).ok()?.codes_of(key, &condition.first)?;
         return Some((codes.clone(), codes.join("+")));
     }
     condition.among(key, &listed(key).unwrap_or_else(|| vec![condition.first.clone()]))

@@ -13,7 +13,7 @@ use super::fit::Fitted;
 use crate::brief::query::{Query, form_name};
 use crate::brief::tables::SIDE_BY_SIDE;
 use crate::brief::{
-    Axis, Entry, Form, Label, Line, Panel, Pivot, Shelf, View, is_end, wants_all_numbers,
+    Axis, Entry, Form, Label, Line, PageContext, Panel, Pivot, View, is_end, wants_all_numbers,
 };
 use crate::cells::{Cell, PoolMembers};
 
@@ -109,7 +109,7 @@ fn pivot_of(view: &View<'_>, entries: &[&Entry<'_>]) -> Pivot {
 }
 
 pub fn panel<'page>(
-    shelf: &Shelf<'page>,
+    context: &PageContext<'page>,
     fitted: &Fitted<'page>,
     id: &'static str,
     display: Display<'_>,
@@ -122,7 +122,7 @@ pub fn panel<'page>(
         _ => !is_long,
     };
     let mut entries: Vec<&Entry<'_>> = view.entries.iter().filter(is_listed).collect();
-    let is_cut = entries.len() > ENTRIES_MAX && !wants_all_numbers(shelf.visit);
+    let is_cut = entries.len() > ENTRIES_MAX && !wants_all_numbers(context.page_request);
     if is_cut {
         entries.sort_by(|first, second| {
             second
@@ -139,7 +139,7 @@ pub fn panel<'page>(
     if is_of_pairs && display.show != "table" {
         pivot.column_axis = None;
     }
-    let mut panel = view.pivot(shelf, blank(fitted, view, id), pivot, entries);
+    let mut panel = view.pivot(context, blank(fitted, view, id), pivot, entries);
     panel.is_shortened = fitted.subjects.is_shortened;
     let row_axes: Vec<Axis> = axes
         .iter()
@@ -170,7 +170,7 @@ pub fn panel<'page>(
     }
 
     let pools = match &fitted.query.subjects[..] {
-        [subject] if is_of_names => view.pools_around(shelf, &subject.label.code)?,
+        [subject] if is_of_names => view.pools_around(context, &subject.label.code)?,
         _ => PoolMembers::default(),
     };
     for row in &mut panel.rows {
@@ -180,7 +180,7 @@ pub fn panel<'page>(
             row.name = Some(format!("{} ({})", row.code, members.join(", ")));
         }
     }
-    let map = panel.map(shelf, pools);
+    let map = panel.map(context, pools);
     let is_over_time = matches!(row_axes[..], [axis] if axis.is_of_time())
         && !pivot.has_subjects_in_rows
         && order == "listed";
@@ -205,7 +205,7 @@ pub fn panel<'page>(
         let chosen = fitted.query.subjects.iter().take(SIDE_BY_SIDE);
         map.chosen = chosen.map(|subject| subject.label.code.clone()).collect();
         map.is_catchment = true;
-        panel.show_map(map, &shelf.visit.portal.gazetteer);
+        panel.show_map(map, &context.page_request.portal.gazetteer);
     }
     panel.more["display"] = json!({
         "order": order, "orders": orders, "show": show, "shows": shows, "is_cut": is_cut, "unlike_months": view.unlike_months,
@@ -268,7 +268,7 @@ fn add_findings(panel: &mut Panel) {
 }
 
 /// The counts without their breakdowns, where a table has them or they add up. Flows have theirs without the place itself too.
-pub fn totals(shelf: &Shelf<'_>, fitted: &Fitted<'_>) -> Result<Vec<Panel>> {
+pub fn totals(context: &PageContext<'_>, fitted: &Fitted<'_>) -> Result<Vec<Panel>> {
     let view = &fitted.view;
     let Some(first) = view.lines.first().filter(|_| view.lines.len() <= 2 * SIDE_BY_SIDE) else {
         return Ok(Vec::new());
@@ -284,9 +284,9 @@ pub fn totals(shelf: &Shelf<'_>, fitted: &Fitted<'_>) -> Result<Vec<Panel>> {
         request: line.request.clone().in_form(estimator::Form::Count),
         ..line.clone()
     };
-    let totals = View::of(shelf, view.lines.iter().map(whole))?;
+    let totals = View::of(context, view.lines.iter().map(whole))?;
     let mut panels = vec![totals.pivot(
-        shelf,
+        context,
         blank(fitted, &totals, "total"),
         Pivot::default(),
         // A hidden total stays beside a published one, which would else pass for that of all subjects.
@@ -331,7 +331,7 @@ pub fn totals(shelf: &Shelf<'_>, fitted: &Fitted<'_>) -> Result<Vec<Panel>> {
         };
         let entries: Vec<Entry<'_>> = view.lines.iter().enumerate().filter_map(crossing).collect();
         panels.push(totals.pivot(
-            shelf,
+            context,
             Panel { against: None, ..blank(fitted, &totals, "crossing") },
             Pivot::default(),
             &entries,

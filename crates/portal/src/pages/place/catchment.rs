@@ -9,17 +9,17 @@ use publication::dimension::Dimension;
 use reference::OwnZone;
 use serde_json::json;
 
-use crate::brief::{Axis, Form, Label, Line, Panel, Series, Shelf, Subject, View};
+use crate::brief::{Axis, Form, Label, Line, PageContext, Panel, Series, Subject, View};
 use crate::cells::Cell;
 
 /// The map of the first subject, and what the others share with it.
 pub fn panels(
-    shelf: &Shelf<'_>,
+    context: &PageContext<'_>,
     subjects: &[Subject],
     zone: Option<&OwnZone>,
 ) -> Result<Vec<Panel>> {
-    let (gazetteer, place) = (&shelf.visit.portal.gazetteer, &subjects[0].label);
-    let Some(catchment) = read(shelf, &subjects[0])? else { return Ok(Vec::new()) };
+    let (gazetteer, place) = (&context.page_request.portal.gazetteer, &subjects[0].label);
+    let Some(catchment) = read(context, &subjects[0])? else { return Ok(Vec::new()) };
     let (core, reached) = (catchment.core(), catchment.core_share());
     if core.is_empty() {
         return Ok(Vec::new());
@@ -32,13 +32,13 @@ pub fn panels(
         words: "non_residents",
         ..Panel::default()
     };
-    let view = shares_by_home(shelf, &subjects[0], &catchment)?;
-    let mut panel = view.panel(shelf, blank("catchment_map", Form::Map));
+    let view = shares_by_home(context, &subjects[0], &catchment)?;
+    let mut panel = view.panel(context, blank("catchment_map", Form::Map));
 
     let (mut shaded, mut pools) = (panel.clone(), catchment.pools.clone());
     shaded.truncate(core.len());
     pools.retain(|pool, _| shaded.rows.iter().any(|row| row.code == *pool));
-    let Some(mut map) = shaded.map(shelf, pools) else { return Ok(Vec::new()) };
+    let Some(mut map) = shaded.map(context, pools) else { return Ok(Vec::new()) };
     map.chosen = subjects.iter().map(|it| it.label.code.clone()).collect();
     map.is_catchment = true;
     if let Some(zone) = zone {
@@ -47,7 +47,7 @@ pub fn panels(
     // A pool of one place is that place.
     for row in &mut panel.rows {
         if let Some([only]) = catchment.pools.get(&row.code).map(Vec::as_slice) {
-            *row = shelf.label(Dimension::District, only);
+            *row = context.label(Dimension::District, only);
         }
     }
     panel.show_map(map, gazetteer);
@@ -61,7 +61,7 @@ pub fn panels(
     let mut series = Series { cells: Vec::new(), estimates: Vec::new(), ..panel.series[0].clone() };
     let mut overlap = Panel { by: "place", ..blank("catchment_overlap", Form::Bars) };
     for subject in &subjects[1..] {
-        if let Some(other) = read(shelf, subject)?.filter(|other| other.by == catchment.by) {
+        if let Some(other) = read(context, subject)?.filter(|other| other.by == catchment.by) {
             // A site draws on its own residents too.
             let share = other.share_living_in(|code| inside.contains(code) || code == place.code);
             series.cells.push(Cell { code: subject.label.code.clone(), ..Cell::of(&share) });
@@ -74,7 +74,7 @@ pub fn panels(
 
 /// The explorer's view of the homes of a catchment, in its order.
 fn shares_by_home<'page>(
-    shelf: &Shelf<'page>,
+    context: &PageContext<'page>,
     subject: &Subject,
     catchment: &Catchment<'_>,
 ) -> Result<View<'page>> {
@@ -84,11 +84,14 @@ fn shares_by_home<'page>(
         .in_form(estimator::Form::Share);
     let mut line = Line::new(request, [Axis::Key(catchment.by)]);
     line.series.about = Some(subject.label.clone());
-    let mut view = View::of(shelf, [line])?;
+    let mut view = View::of(context, [line])?;
     view.keep_in_order(catchment.homes.iter().map(|home| home.labels[0].as_str()));
     Ok(view)
 }
 
-fn read<'page>(shelf: &Shelf<'page>, subject: &Subject) -> Result<Option<Catchment<'page>>> {
-    shelf.estimator.catchment(subject.anchors[0].key, &subject.label.code, &shelf.when())
+fn read<'page>(
+    context: &PageContext<'page>,
+    subject: &Subject,
+) -> Result<Option<Catchment<'page>>> {
+    context.estimator.catchment(subject.anchors[0].key, &subject.label.code, &context.when())
 }

@@ -11,7 +11,7 @@ use serde_json::json;
 
 use super::{changes, figures};
 use crate::brief::Axis::Key;
-use crate::brief::{Brief, Form, Line, Panel, Preset, Shelf, Subject, Tables, View};
+use crate::brief::{Brief, Form, Line, PageContext, Panel, Preset, Subject, Tables, View};
 use crate::map::{self, Map};
 use crate::pages::area::around;
 
@@ -109,7 +109,7 @@ pub fn describe(
     subjects: &[Subject],
     zone: Option<&OwnZone>,
 ) -> Result<Brief> {
-    let shelf = tables.shelf;
+    let context = tables.context;
     let (figures, main) =
         figures(tables, &[PRESENT, PRESENT_IN_PART, MONTHLY, RESIDENTS], subjects)?;
     let hours = tables.panel(&HOURS, subjects)?;
@@ -118,7 +118,7 @@ pub fn describe(
         hours.into_iter().chain(tables.panel(&ARRIVALS, subjects)?).collect();
     panels.extend(match zone {
         Some(zone) => Some(zone_map(tables, zone, &subjects[..1])?),
-        None => nearby(shelf, &main, subjects)?,
+        None => nearby(context, &main, subjects)?,
     });
     if let Some(zone) = zone.filter(|_| figures.is_empty()) {
         panels
@@ -133,22 +133,26 @@ pub fn describe(
         }
     }
     panels.iter_mut().filter(|it| it.form == Form::Ranked).for_each(|it| it.truncate(RANKED));
-    panels.extend(shelf.trend(&main)?);
+    panels.extend(context.trend(&main)?);
     let has = |id: &str| panels.iter().any(|it| it.id == id);
     lacking.retain(|it| *it != "days_by_segment" && !(*it == "days" && has("days_by_segment")));
     let is_timed = |it: &Panel| {
         it.series.iter().flat_map(|it| &it.at).any(|it| ["hour", "daypart"].contains(&it.key))
     };
     let values = json!({
-        "lacking": lacking, "changes": changes(shelf, &main)?, "hour": shelf.time.hour.to_string(), "day_type": shelf.time.day_type,
+        "lacking": lacking, "changes": changes(context, &main)?, "hour": context.time.hour.to_string(), "day_type": context.time.day_type,
         "is_timed": figures.iter().chain(&panels).any(is_timed),
     });
     Ok(Brief { template: "place_everybody.html", values, figures, panels })
 }
 
 /// The answer for the places around the first subject. The classes of the map are the same at every hour.
-fn nearby(shelf: &Shelf<'_>, answer: &View<'_>, subjects: &[Subject]) -> Result<Option<Panel>> {
-    let (gazetteer, line) = (&shelf.visit.portal.gazetteer, answer.lines.first());
+fn nearby(
+    context: &PageContext<'_>,
+    answer: &View<'_>,
+    subjects: &[Subject],
+) -> Result<Option<Panel>> {
+    let (gazetteer, line) = (&context.page_request.portal.gazetteer, answer.lines.first());
     let Some((place, line)) = line.and_then(|line| line.subject().zip(line.among_its_kind()))
     else {
         return Ok(None);
@@ -162,16 +166,16 @@ fn nearby(shelf: &Shelf<'_>, answer: &View<'_>, subjects: &[Subject]) -> Result<
         ..line.clone()
     };
     let at_any_time = line.at.iter().fold(around, |around, (key, _)| around.by(Key(*key)));
-    let at_any_time = View::of(shelf, [at_any_time])?;
+    let at_any_time = View::of(context, [at_any_time])?;
     let amounts = at_any_time.entries.iter().filter_map(|entry| entry.estimate.value());
-    let mut panel = shelf.among(&line, &codes, answer.blank("nearby", Form::Map))?;
+    let mut panel = context.among(&line, &codes, answer.blank("nearby", Form::Map))?;
     panel.rank();
     let mut map =
         Map::of(level, panel.series.first().map_or(&[], |series| &series.cells), amounts.collect());
     map.around = Some(centre);
     map.chosen = subjects.iter().map(|it| it.label.code.clone()).collect();
     map = map.leading_to(Some(
-        shelf.link("/place", (if level == Level::Lad { "lad" } else { "code" }, "")),
+        context.link("/place", (if level == Level::Lad { "lad" } else { "code" }, "")),
     ));
     panel.show_map(map, gazetteer);
     Ok(Some(panel))
@@ -179,13 +183,13 @@ fn nearby(shelf: &Shelf<'_>, answer: &View<'_>, subjects: &[Subject]) -> Result<
 
 /// An own zone on the map of its people's homes.
 pub fn zone_map(tables: &Tables<'_, '_>, zone: &OwnZone, subject: &[Subject]) -> Result<Panel> {
-    let shelf = tables.shelf;
-    let gazetteer = &shelf.visit.portal.gazetteer;
+    let context = tables.context;
+    let gazetteer = &context.page_request.portal.gazetteer;
     let homes = Preset { id: "zone_map", by: &[Key(Dimension::District)], ..HOMES };
     let mut panel = tables.panel(&homes, subject)?.unwrap_or_default();
     (panel.id, panel.form) = (homes.id, Form::Map);
     let mut map = Map::of_panel(Level::District, &panel);
-    map = map.leading_to(Some(shelf.link("/place", ("code", ""))));
+    map = map.leading_to(Some(context.link("/place", ("code", ""))));
     map.add_zone(gazetteer, zone, None);
     panel.show_map(map, gazetteer);
     Ok(panel)

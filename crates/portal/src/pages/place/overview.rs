@@ -18,7 +18,7 @@ use super::footfall::{DAYS, DIFFERENT, FOOTFALL, TIMES};
 use super::{catchment, everybody, peers, profile, week};
 use crate::brief::Axis::{self, Key};
 use crate::brief::{
-    Brief, Entry, Form, Label, Panel, Preset, Shelf, Subject, Tables, View, dates_of,
+    Brief, Entry, Form, Label, PageContext, Panel, Preset, Subject, Tables, View, dates_of,
 };
 
 /// With so many points, a trend by a longer period says more than one by a shorter.
@@ -54,7 +54,7 @@ pub fn describe(
     subjects: &[Subject],
     zone: Option<&OwnZone>,
 ) -> Result<Brief> {
-    let shelf = tables.shelf;
+    let context = tables.context;
     let (figures, main) = figures(tables, subjects)?;
     // The week gives the main figure if all its days are published.
     let week = week::panels(tables, subjects)?.into_iter().next();
@@ -62,7 +62,7 @@ pub fn describe(
     panels.retain(Panel::has_figure);
     panels.extend(trend(tables, subjects, main.as_ref())?);
     panels.extend(grid(tables, subjects)?);
-    let catchment = catchment::panels(shelf, subjects, zone)?;
+    let catchment = catchment::panels(context, subjects, zone)?;
     if let Some(zone) = zone.filter(|_| catchment.is_empty()) {
         panels.push(everybody::zone_map(tables, zone, subjects)?);
     }
@@ -72,8 +72,8 @@ pub fn describe(
     }
     let of_visitors = main.as_ref().filter(|_| figures[0].id == FOOTFALL.id);
     let rank = of_visitors.map(|view| peers::panel(tables, &view.lines[0])).transpose()?.flatten();
-    let change = main.as_ref().map(|view| shelf.change(&view.lines[0])).transpose()?;
-    let values = json!({ "changes": [change], "rank": rank, "day_type": shelf.time.day_type });
+    let change = main.as_ref().map(|view| context.change(&view.lines[0])).transpose()?;
+    let values = json!({ "changes": [change], "rank": rank, "day_type": context.time.day_type });
     Ok(Brief { template: "place_overview.html", values, figures, panels })
 }
 
@@ -86,14 +86,14 @@ fn figures<'page>(
     for preset in &FIGURES {
         let is_new = figures.iter().all(|figure| figure.id != preset.id);
         let Some(view) = tables.view(preset, subjects)?.filter(|_| is_new) else { continue };
-        let figure = view.panel(tables.shelf, view.blank(preset.id, Form::Figure));
+        let figure = view.panel(tables.context, view.blank(preset.id, Form::Figure));
         if whole_figures(&figure) > 0 {
             main = main.or(figures.is_empty().then_some(view));
             figures.push(figure);
         } else {
             hidden = hidden.or(Some(figure));
             if preset.id == FOOTFALL.id {
-                figures.extend(quarter(tables.shelf, &view)?);
+                figures.extend(quarter(tables.context, &view)?);
             }
         }
     }
@@ -105,11 +105,11 @@ fn figures<'page>(
 ///
 /// Example: a village has 310 and 290 visitors a day in August and September, and too few to publish in October. That month
 /// counts with a range from nothing up to its threshold.
-fn quarter(shelf: &Shelf<'_>, hidden: &View<'_>) -> Result<Option<Panel>> {
+fn quarter(context: &PageContext<'_>, hidden: &View<'_>) -> Result<Option<Panel>> {
     let line = &hidden.lines[0];
     let Some(last) = dates_of(&line.request.when).pop() else { return Ok(None) };
     let first = Period::of(last.first_of_month().saturating_sub(2.months()));
-    let mut view = View::of(shelf, [line.clone().by(Axis::Month)])?;
+    let mut view = View::of(context, [line.clone().by(Axis::Month)])?;
     view.entries.retain(|month| month.estimate.labels[0] >= first.to_string());
     let Some(newest) = view.published().last().cloned() else { return Ok(None) };
     let months = view.entries.iter().map(|month| month.estimate.clone()).collect();
@@ -124,7 +124,7 @@ fn quarter(shelf: &Shelf<'_>, hidden: &View<'_>) -> Result<Option<Panel>> {
         newest
     };
     (view.lines[0], view.entries) = (line.clone(), vec![entry]);
-    Ok(Some(view.panel(shelf, blank)))
+    Ok(Some(view.panel(context, blank)))
 }
 
 /// The visits by week, the main figure by month, or the visits by date.
@@ -133,15 +133,15 @@ fn trend(
     subjects: &[Subject],
     main: Option<&View<'_>>,
 ) -> Result<Option<Panel>> {
-    let (shelf, days) = (tables.shelf, tables.view(&DAYS, subjects)?);
+    let (context, days) = (tables.context, tables.view(&DAYS, subjects)?);
     let mut candidates = Vec::new();
     if let Some(days) = &days {
-        let mut weeks = View::of(shelf, [days.lines[0].clone().by(Axis::Week)])?;
+        let mut weeks = View::of(context, [days.lines[0].clone().by(Axis::Week)])?;
         keep_last_run(&mut weeks);
         let blank = Panel { measure: "visits", ..days.blank("weeks", Form::Columns) };
-        candidates.push(weeks.panel(shelf, blank));
+        candidates.push(weeks.panel(context, blank));
     }
-    candidates.extend(main.map(|main| shelf.trend(main)).transpose()?.flatten());
+    candidates.extend(main.map(|main| context.trend(main)).transpose()?.flatten());
     candidates.extend(tables.panel(&DAYS, subjects)?);
     candidates.retain(|panel| whole_figures(panel) > 1 && is_filled(panel));
     // Of equals, the last is taken.

@@ -20,8 +20,8 @@ const SIZE_RATIO_MAX: f64 = 2.0;
 pub fn panel(tables: &Tables<'_, '_>, footfall: &Line) -> Result<Option<Panel>> {
     let single = footfall.subject().filter(|place| place.labels.len() == 1);
     let Some((place, of_all)) = single.zip(footfall.among_its_kind()) else { return Ok(None) };
-    let (shelf, code) = (tables.shelf, place.labels[0].as_str());
-    let view = View::of(shelf, [of_all])?;
+    let (context, code) = (tables.context, place.labels[0].as_str());
+    let view = View::of(context, [of_all])?;
     let published: Vec<Estimate> = view.published().map(|entry| entry.estimate.clone()).collect();
     let home =
         if place.key == Dimension::PresentLad { Dimension::Lad } else { Dimension::District };
@@ -55,7 +55,7 @@ pub fn panel(tables: &Tables<'_, '_>, footfall: &Line) -> Result<Option<Panel>> 
     let shown = peers.iter().skip(rank.rank.saturating_sub(PEERS)).take(PEERS);
     let shown: Vec<&str> = shown.map(|peer| peer.labels[0].as_str()).collect();
     let mut panel =
-        shelf.among(&view.lines[0], &shown, Panel { more, ..view.blank("peers", Form::Bars) })?;
+        context.among(&view.lines[0], &shown, Panel { more, ..view.blank("peers", Form::Bars) })?;
     panel.explorer.retain(|(field, _)| *field != "by");
     panel.explorer.push(("of", shown.join("; ")));
     Ok(Some(panel))

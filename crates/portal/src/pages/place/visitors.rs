@@ -30,11 +30,11 @@ pub fn describe(
     subjects: &[Subject],
     zone: Option<&OwnZone>,
 ) -> Result<Brief> {
-    let shelf = tables.shelf;
+    let context = tables.context;
     let (figures, _) = figures(tables, &[FOOTFALL, DIFFERENT], subjects)?;
     let footfall = tables.view(&FOOTFALL, subjects)?.unwrap_or_default();
     let mut panels = week::panels(tables, subjects)?;
-    panels.extend(catchment::panels(shelf, subjects, zone)?);
+    panels.extend(catchment::panels(context, subjects, zone)?);
     if let Some(mut hours) = tables.panel(&HOURS, subjects)? {
         hours.series.iter_mut().for_each(add_peak);
         panels.push(hours);
@@ -46,8 +46,8 @@ pub fn describe(
     if let Some(first) = footfall.lines.first().filter(|line| line.series.subject == 0) {
         panels.extend(peers::panel(tables, first)?);
     }
-    panels.extend(shelf.trend(&footfall)?);
-    let values = json!({ "changes": changes(shelf, &footfall)?, "leaders": leaders(&footfall), "day_type": shelf.time.day_type });
+    panels.extend(context.trend(&footfall)?);
+    let values = json!({ "changes": changes(context, &footfall)?, "leaders": leaders(&footfall), "day_type": context.time.day_type });
     Ok(Brief { template: "place_visitors.html", values, figures, panels })
 }
 
@@ -86,7 +86,7 @@ fn spans(tables: &Tables<'_, '_>, subjects: &[Subject]) -> Result<Option<Panel>>
     let preset = Preset { measures: &[&VISITOR_HOURS], by: &[Axis::Hours], ..FOOTFALL };
     let Some(view) = tables.view(&preset, subjects)? else { return Ok(None) };
     let blank = Panel { measure: "visitor_hours", ..view.blank("spans", Form::Bars) };
-    let mut panel = view.panel(tables.shelf, blank);
+    let mut panel = view.panel(tables.context, blank);
     panel.retain(|cell| cell.value.is_some());
     Ok(Some(panel))
 }

@@ -12,18 +12,19 @@ use serde_json::{Value, json};
 
 use super::footfall::DAYS;
 use crate::brief::{
-    Axis, Form, Label, Line, Panel, Shelf, Subject, Tables, View, week_from, whole_weeks,
+    Axis, Form, Label, Line, PageContext, Panel, Subject, Tables, View, week_from, whole_weeks,
 };
 use crate::cells::{Cell, Change};
 
 /// Its days, and its two parts; none without seven days in a row that reach into the month.
 pub fn panels(tables: &Tables<'_, '_>, subjects: &[Subject]) -> Result<Vec<Panel>> {
-    let shelf = tables.shelf;
+    let context = tables.context;
     let Some(dated) = tables.view(&DAYS, subjects)? else { return Ok(Vec::new()) };
     let month: Period = dated.entries[0].releases[0].period.parse()?;
-    let measured = shelf.days_alike(dated.lines[0].request.measure, month);
-    let offered = whole_weeks(&measured, shelf.calendar());
-    let asked = shelf.visit.field("week").parse().ok().filter(|start| offered.contains(start));
+    let measured = context.days_alike(dated.lines[0].request.measure, month);
+    let offered = whole_weeks(&measured, context.calendar());
+    let asked =
+        context.page_request.field("week").parse().ok().filter(|start| offered.contains(start));
     let newest =
         offered.first().copied().filter(|start| week_from(*start).any(|day| month.contains(day)));
     let Some(start) = asked.or(newest) else { return Ok(Vec::new()) };
@@ -44,38 +45,39 @@ pub fn panels(tables: &Tables<'_, '_>, subjects: &[Subject]) -> Result<Vec<Panel
         );
         let mut parts = line(start, Axis::PartOfWeek);
         parts.series.at.extend(parts.series.part.take());
-        totals.push(headline(shelf, of_month.series.subject, &parts.request)?);
+        totals.push(headline(context, of_month.series.subject, &parts.request)?);
         by_part.push(parts);
     }
     let offered: Vec<String> = offered.iter().map(Date::to_string).collect();
     let more = json!({ "start": start.to_string(), "offered": offered, "totals": totals });
     Ok(vec![
-        View::of(shelf, by_day)?.panel(shelf, Panel { more, ..dated.blank("week", Form::Columns) }),
-        View::of(shelf, by_part)?
-            .panel(shelf, Panel { measure: "visits", ..dated.blank("day_types", Form::Bars) }),
+        View::of(context, by_day)?
+            .panel(context, Panel { more, ..dated.blank("week", Form::Columns) }),
+        View::of(context, by_part)?
+            .panel(context, Panel { measure: "visits", ..dated.blank("day_types", Form::Bars) }),
     ])
 }
 
 /// The visits of a week, their changes, its busiest day, and the day with the largest clear change.
-fn headline(shelf: &Shelf<'_>, subject: usize, week: &Request) -> Result<Value> {
+fn headline(context: &PageContext<'_>, subject: usize, week: &Request) -> Result<Value> {
     let by_day =
-        shelf.estimator.estimate(&week.clone().by(Dimension::Day).against(Against::Before))?;
+        context.estimator.estimate(&week.clone().by(Dimension::Day).against(Against::Before))?;
     let (days, total) =
-        (by_day.map(|answer| answer.estimates).unwrap_or_default(), shelf.figure(week)?);
+        (by_day.map(|answer| answer.estimates).unwrap_or_default(), context.figure(week)?);
     let standout = finding::standout(&days).map(|position| &days[position]);
-    let fell_below = fall_below_threshold(shelf, week, &days)?;
+    let fell_below = fall_below_threshold(context, week, &days)?;
     Ok(json!({
         "fell_below": fell_below, "subject": subject, "total": total.as_ref().map(Cell::of), "is_whole": total.is_some_and(|total| !total.lacks_parts),
         "days": days.iter().filter_map(Estimate::value).count(),
-        "before": compare(shelf, week, Against::Before)?, "last_year": compare(shelf, week, Against::YearBefore)?,
+        "before": compare(context, week, Against::Before)?, "last_year": compare(context, week, Against::YearBefore)?,
         "standout": standout.and_then(|day| Some((&day.labels[0], Change::of(day.comparison.as_ref()?.change()?)))),
-        "top": finding::busiest_day(&shelf.estimator, week)?.as_ref().map(Cell::of),
+        "top": finding::busiest_day(&context.estimator, week)?.as_ref().map(Cell::of),
     }))
 }
 
 /// The day that is too small to publish after a large figure a week before, with that figure.
 fn fall_below_threshold(
-    shelf: &Shelf<'_>,
+    context: &PageContext<'_>,
     week: &Request,
     days: &[Estimate],
 ) -> Result<Option<(String, Cell)>> {
@@ -84,7 +86,7 @@ fn fall_below_threshold(
         let date = day.labels[0].parse::<Date>().ok().filter(|_| day.state == State::TooSmall);
         let earlier =
             date.map(|date| week.clone().during(When::Days(vec![date.saturating_sub(1.week())])));
-        let earlier = earlier.map(|request| shelf.figure(&request)).transpose()?.flatten();
+        let earlier = earlier.map(|request| context.figure(&request)).transpose()?.flatten();
         before.push(
             earlier.unwrap_or_else(|| Estimate::absent(Vec::new(), State::NotMeasured, day.unit)),
         );
@@ -94,8 +96,9 @@ fn fall_below_threshold(
 }
 
 /// How a week differs from an earlier one, or why that cannot be said; null if the two have no published day in common.
-fn compare(shelf: &Shelf<'_>, week: &Request, against: Against) -> Result<Value> {
-    let comparison = shelf.figure(&week.clone().against(against))?.and_then(|week| week.comparison);
+fn compare(context: &PageContext<'_>, week: &Request, against: Against) -> Result<Value> {
+    let comparison =
+        context.figure(&week.clone().against(against))?.and_then(|week| week.comparison);
     Ok(match comparison {
         None | Some(Comparison::Break(Break::OneHidden)) => Value::Null,
         Some(comparison) => Change::or_why_not(Some(&comparison)),

@@ -16,8 +16,8 @@ use serde_json::{Value, json};
 use super::clients;
 use crate::gazetteer::plain;
 use crate::page::{Answer, Page};
+use crate::page_request::{PageRequest, RequestExtension};
 use crate::visible::is_invisible;
-use crate::visit::{Visit, Visiting};
 
 /// The kinds of client, as the ledger names their classes. A public authority needs an agreement with the operator.
 const KINDS: [(&str, Organisation); 4] = [
@@ -32,72 +32,73 @@ const LINE_LETTERS_MAX: usize = 200;
 /// 200 places: the gate compares each with the seller's, for every statement.
 const PLACES_MAX: usize = 200;
 
-pub async fn show(Extension(visit): Visiting) -> Answer {
-    form(&visit).await
+pub async fn show(Extension(page_request): RequestExtension) -> Answer {
+    form(&page_request).await
 }
 
-async fn form(visit: &Arc<Visit>) -> Answer {
-    let values = visit.for_partner(|visit, run, caller| {
+async fn form(page_request: &Arc<PageRequest>) -> Answer {
+    let values = page_request.for_partner(|page_request, run, caller| {
         let seller = run.reseller(caller)?;
-        let known = clients::find(run, caller, visit.field("client"))?;
+        let known = clients::find(run, caller, page_request.field("client"))?;
         let filled = match known.as_ref().and_then(|(_, files)| files.newest()) {
-            _ if !visit.field("token").is_empty() => as_typed(visit, &seller),
+            _ if !page_request.field("token").is_empty() => as_typed(page_request, &seller),
             Some(terms) => json!({
                 "title": terms.client_title(), "kind": terms.class(), "contact": terms.terms.contact,
                 "identification": terms.terms.identification, "purpose": terms.purposes.first(),
                 "places": terms.areas.join(", "), "products": terms.products, "expires": terms.expires,
             }),
-            None => json!({ "products": [], "expires": seller.expires.min(visit.today().saturating_add(1.year())) }),
+            None => json!({ "products": [], "expires": seller.expires.min(page_request.today().saturating_add(1.year())) }),
         };
         Ok(json!({
             "filled": filled, "client": known.map(|(name, _)| name.to_string()), "kinds": KINDS.map(|(name, _)| name),
             "purposes": seller.purposes, "products": seller.products, "areas": seller.areas,
-            "today": visit.today(), "last_day": seller.expires,
+            "today": page_request.today(), "last_day": seller.expires,
         }))
     });
     Ok(Page::new("client_form.html", values.await?))
 }
 
-fn as_typed(visit: &Visit, seller: &Agreement) -> Value {
-    let mut typed = json!({ "products": products(visit, seller) });
+fn as_typed(page_request: &PageRequest, seller: &Agreement) -> Value {
+    let mut typed = json!({ "products": products(page_request, seller) });
     for name in ["title", "kind", "contact", "identification", "purpose", "places", "expires"] {
-        typed[name] = visit.field(name).into();
+        typed[name] = page_request.field(name).into();
     }
     typed
 }
 
-pub async fn propose(Extension(visit): Visiting) -> Answer<Response> {
-    let proposed = visit.for_partner(|visit, run, caller| {
-        let terms = draft(visit, &run.reseller(caller)?, caller)?;
-        run.propose_client(caller, &line(visit.field("title"), "the client's name")?, &terms)
+pub async fn propose(Extension(page_request): RequestExtension) -> Answer<Response> {
+    let proposed = page_request.for_partner(|page_request, run, caller| {
+        let terms = draft(page_request, &run.reseller(caller)?, caller)?;
+        run.propose_client(caller, &line(page_request.field("title"), "the client's name")?, &terms)
     });
     Ok(match proposed.await {
         Ok(proposal) => Redirect::to(&format!("/clients/{}", proposal.partner)).into_response(),
-        Err(refusal) => form(&visit).await?.refusing(refusal)?.into_response(),
+        Err(refusal) => form(&page_request).await?.refusing(refusal)?.into_response(),
     })
 }
 
 /// The terms of the form, with the seller's months and licence.
-fn draft(visit: &Visit, seller: &Agreement, caller: &Partner) -> Result<Draft> {
-    let expires = visit
+fn draft(page_request: &PageRequest, seller: &Agreement, caller: &Partner) -> Result<Draft> {
+    let expires = page_request
         .field("expires")
         .parse()
         .ok()
-        .filter(|it| (visit.today()..=seller.expires).contains(it));
+        .filter(|it| (page_request.today()..=seller.expires).contains(it));
     let expires = expires.ok_or_else(|| {
         wrong("the last day is not within your own agreement").remedy(format!(
             "choose a day from {} to {}",
-            visit.today(),
+            page_request.today(),
             seller.expires
         ))
     })?;
-    let kind =
-        KINDS.into_iter().find_map(|(name, kind)| (name == visit.field("kind")).then_some(kind));
-    let products = products(visit, seller);
+    let kind = KINDS
+        .into_iter()
+        .find_map(|(name, kind)| (name == page_request.field("kind")).then_some(kind));
+    let products = products(page_request, seller);
     if products.is_empty() {
         return Err(wrong("the client has none of your products").remedy("tick at least one"));
     }
-    let areas = places(visit, caller)?;
+    let areas = places(page_request, caller)?;
     Ok(Draft {
         products,
         areas: if areas.is_empty() { seller.areas.clone() } else { areas },
@@ -105,29 +106,32 @@ fn draft(visit: &Visit, seller: &Agreement, caller: &Partner) -> Result<Draft> {
         kind: Some(kind.ok_or_else(|| {
             wrong("the kind of organisation is unknown").remedy("choose one of the list")
         })?),
-        contact: Some(line(visit.field("contact"), "the address for notices")?),
-        identification: Some(line(visit.field("identification"), "its data about people")?),
+        contact: Some(line(page_request.field("contact"), "the address for notices")?),
+        identification: Some(line(page_request.field("identification"), "its data about people")?),
         licence: seller.terms.licence.clone(),
         ..Draft::new(
-            vec![visit.field("purpose").to_owned()],
+            vec![page_request.field("purpose").to_owned()],
             seller.periods.from().to_owned(),
             expires,
         )
     })
 }
 
-fn products(visit: &Visit, seller: &Agreement) -> Vec<String> {
-    let is_ticked = |name: &&String| !visit.field(&format!("product.{name}")).is_empty();
+fn products(page_request: &PageRequest, seller: &Agreement) -> Vec<String> {
+    let is_ticked = |name: &&String| !page_request.field(&format!("product.{name}")).is_empty();
     seller.products.iter().filter(is_ticked).cloned().collect()
 }
 
 /// The codes of the places that were typed.
-fn places(visit: &Visit, seller: &Partner) -> Result<Vec<String>> {
-    let typed =
-        visit.field("places").split([',', ';', '\n']).map(str::trim).filter(|it| !it.is_empty());
+fn places(page_request: &PageRequest, seller: &Partner) -> Result<Vec<String>> {
+    let typed = page_request
+        .field("places")
+        .split([',', ';', '\n'])
+        .map(str::trim)
+        .filter(|it| !it.is_empty());
     let mut codes = BTreeSet::new();
     for (count, text) in typed.enumerate() {
-        let found = codes_of(visit, seller, &line(text, "a place")?);
+        let found = codes_of(page_request, seller, &line(text, "a place")?);
         if found.is_empty() {
             return Err(wrong(format!("`{text}` is not one of your places"))
                 .remedy("write codes, towns or local authorities, with commas between them"));
@@ -144,8 +148,8 @@ fn places(visit: &Visit, seller: &Partner) -> Result<Vec<String>> {
 
 /// A code stands for itself. A name stands for its authority or region, and for the districts that pages call so: most
 /// figures are by district, and few districts lie wholly within an authority. Of these, only the seller's are taken.
-fn codes_of(visit: &Visit, seller: &Partner, text: &str) -> Vec<String> {
-    let (gazetteer, wanted) = (&visit.portal.gazetteer, plain(text));
+fn codes_of(page_request: &PageRequest, seller: &Partner, text: &str) -> Vec<String> {
+    let (gazetteer, wanted) = (&page_request.portal.gazetteer, plain(text));
     let land = &gazetteer.geography;
     if let Some(code) =
         [text.to_owned(), text.to_uppercase()].into_iter().find(|it| land.find(it).is_some())

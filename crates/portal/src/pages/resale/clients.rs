@@ -16,8 +16,8 @@ use serde_json::{Value, json};
 
 use super::usage;
 use crate::page::{Answer, Page, Refusal};
+use crate::page_request::{PageRequest, RequestExtension};
 use crate::pages::terms;
-use crate::visit::{Visit, Visiting};
 
 /// The caller's client of this name.
 pub fn find(run: &Run<'_>, caller: &Partner, name: &str) -> Result<Option<(Name, ClientFiles)>> {
@@ -27,12 +27,12 @@ pub fn find(run: &Run<'_>, caller: &Partner, name: &str) -> Result<Option<(Name,
     Ok(all.into_iter().find(|(own, _)| own.as_str() == name))
 }
 
-pub async fn list(Extension(visit): Visiting) -> Answer {
-    let values = visit.for_partner(|visit, run, caller| {
+pub async fn list(Extension(page_request): RequestExtension) -> Answer {
+    let values = page_request.for_partner(|page_request, run, caller| {
         let own = run.reseller(caller)?;
         let all = Clients::of(&run.instance.root).of_seller(&own.partner).map_err(of_access)?;
         let clients: Vec<Value> =
-            all.iter().map(|(name, files)| summary(visit, run, name, files)).collect();
+            all.iter().map(|(name, files)| summary(page_request, run, name, files)).collect();
         Ok(json!({
             "clients": clients, "uses": usage::by_month(run, &all)?, "own": terms::of(run, &own),
             "coverage": run.policy.coverage,
@@ -41,21 +41,21 @@ pub async fn list(Extension(visit): Visiting) -> Answer {
     Ok(Page::new("clients.html", values.await?))
 }
 
-pub async fn show(Extension(visit): Visiting, Path(name): Path<String>) -> Answer {
-    page(&visit, name).await
+pub async fn show(Extension(page_request): RequestExtension, Path(name): Path<String>) -> Answer {
+    page(&page_request, name).await
 }
 
-async fn page(visit: &Arc<Visit>, name: String) -> Answer {
-    let values = visit.for_partner(move |visit, run, caller| {
+async fn page(page_request: &Arc<PageRequest>, name: String) -> Answer {
+    let values = page_request.for_partner(move |page_request, run, caller| {
         let Some((name, files)) = find(run, caller, &name)? else { return Ok(None) };
         let told = |it: &Agreement| terms::of(run, it);
         // The seller's own agreement may have narrowed since the proposal.
         let valid = Clients::of(&run.instance.root).to_approve(name.as_str()).ok().filter(|_| files.proposed.is_some());
         Ok(Some(json!({
-            "client": summary(visit, run, &name, &files), "reason": files.reason(),
+            "client": summary(page_request, run, &name, &files), "reason": files.reason(),
             "current": files.current.as_ref().map(told), "proposed": files.proposed.as_ref().map(told),
             "outlook": valid.map(|it| query::outlook(run, &it)).transpose()?,
-            "has_login": visit.portal.service.accounts().user(name.as_str()).is_ok(),
+            "has_login": page_request.portal.service.accounts().user(name.as_str()).is_ok(),
             "uses": usage::by_month(run, &[(name, files)].into())?,
         })))
     });
@@ -63,14 +63,17 @@ async fn page(visit: &Arc<Visit>, name: String) -> Answer {
 }
 
 /// Makes a password, takes a proposal back, or ends the client's access.
-pub async fn change(Extension(visit): Visiting, Path(name): Path<String>) -> Answer<Response> {
-    let mut page = page(&visit, name.clone()).await?;
-    let changed = visit.for_partner(move |visit, run, caller| {
+pub async fn change(
+    Extension(page_request): RequestExtension,
+    Path(name): Path<String>,
+) -> Answer<Response> {
+    let mut page = page(&page_request, name.clone()).await?;
+    let changed = page_request.for_partner(move |page_request, run, caller| {
         let Some((name, _)) = find(run, caller, &name)? else { return Ok(None) };
         let clients = Clients::of(&run.instance.root);
-        match visit.field("step") {
+        match page_request.field("step") {
             "password" => {
-                return new_password(run, visit.portal.service.accounts(), &name).map(Some);
+                return new_password(run, page_request.portal.service.accounts(), &name).map(Some);
             }
             "take_back" => clients.take_back(&name).map_err(of_access)?,
             "end" => {
@@ -119,9 +122,9 @@ fn has_access(run: &Run<'_>, client: &Name) -> bool {
     partner.and_then(|it| run.allow(&it, &Use::default())).is_ok()
 }
 
-fn summary(visit: &Visit, run: &Run<'_>, name: &Name, files: &ClientFiles) -> Value {
+fn summary(page_request: &PageRequest, run: &Run<'_>, name: &Name, files: &ClientFiles) -> Value {
     let state = match &files.current {
-        Some(terms) if terms.expires < visit.today() => "expired",
+        Some(terms) if terms.expires < page_request.today() => "expired",
         Some(_) if has_access(run, name) => "active",
         Some(_) => "stopped",
         None if files.proposed.is_some() => "waiting",

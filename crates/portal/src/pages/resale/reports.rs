@@ -9,17 +9,17 @@ use publication::dimension::Dimension;
 use reference::Level;
 use serde_json::json;
 
-use crate::brief::Shelf;
+use crate::brief::PageContext;
 use crate::page::{Answer, Page};
-use crate::visit::Visiting;
+use crate::page_request::RequestExtension;
 use crate::{find, source};
 
 /// A client with more places finds the others by the search.
 const LISTED_MAX: usize = 200;
 
-pub async fn list(Extension(visit): Visiting) -> Answer {
-    source::reading(&visit, |visit, source| {
-        let (shelf, partner) = (Shelf::new(visit, source)?, &source.partner);
+pub async fn list(Extension(page_request): RequestExtension) -> Answer {
+    source::reading(&page_request, |page_request, source| {
+        let (context, partner) = (PageContext::new(page_request, source)?, &source.partner);
         let months: BTreeSet<&str> = source
             .readable
             .products
@@ -28,20 +28,24 @@ pub async fn list(Extension(visit): Visiting) -> Answer {
             .map(|it| it.period.as_str())
             .collect();
         let month =
-            shelf.month.as_deref().filter(|it| months.contains(it)).or(months.last().copied());
-        let mut places: Vec<_> = find::zones(visit, partner)?
+            context.month.as_deref().filter(|it| months.contains(it)).or(months.last().copied());
+        let mut places: Vec<_> = find::zones(page_request, partner)?
             .iter()
-            .map(|it| shelf.label(Dimension::Zone, &it.name))
+            .map(|it| context.label(Dimension::Zone, &it.name))
             .collect();
         for (key, level) in
             [(Dimension::PresentLad, Level::Lad), (Dimension::PresentIn, Level::District)]
         {
-            let covered =
-                visit.portal.gazetteer.districts().filter(|(_, district)| district.is_covered);
+            let covered = page_request
+                .portal
+                .gazetteer
+                .districts()
+                .filter(|(_, district)| district.is_covered);
             let codes: BTreeSet<&str> =
                 covered.filter_map(|(_, district)| district.within(level)).collect();
             let agreed = codes.into_iter().filter(|code| find::is_agreed(partner, key, code));
-            places.extend(agreed.map(|code| shelf.label(key, code)).filter(|it| it.link.is_some()));
+            places
+                .extend(agreed.map(|code| context.label(key, code)).filter(|it| it.link.is_some()));
         }
         let count = places.len();
         places.truncate(LISTED_MAX);

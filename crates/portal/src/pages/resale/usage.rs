@@ -14,7 +14,7 @@ use publication::Period;
 use serde::Serialize;
 
 use crate::page::{Answer, CSV, attachment};
-use crate::visit::Visiting;
+use crate::page_request::RequestExtension;
 
 const COLUMNS: [&str; 7] =
     ["month", "client", "title", "active_days", "pages", "statements", "downloads"];
@@ -68,8 +68,8 @@ pub fn by_month(run: &Run<'_>, clients: &BTreeMap<Name, ClientFiles>) -> Result<
     Ok(all)
 }
 
-pub async fn file(Extension(visit): Visiting) -> Answer<Response> {
-    let file = visit.for_partner(|_, run, caller| {
+pub async fn file(Extension(page_request): RequestExtension) -> Answer<Response> {
+    let file = page_request.for_partner(|_, run, caller| {
         let clients = Clients::of(&run.instance.root)
             .of_seller(&run.reseller(caller)?.partner)
             .map_err(of_access)?;

@@ -6,9 +6,10 @@ use privacy::Floor;
 use publication::dimension::Dimension;
 use publication::share_guard::NoisyCount;
 use publication::{Estimate, Measure, Publication, View};
+use support::float;
 
 use crate::analyse::question::{Answered, Asked, Output};
-use crate::answer::{Placement, float, groups};
+use crate::answer::{Placement, groups};
 use crate::price::Readings;
 
 /// How far a 95 % interval reaches to each side.

@@ -6,11 +6,12 @@ use engine::run::read_ledger;
 use jiff::Timestamp;
 use nix::sys::resource::{RLIM_INFINITY, Resource, getrlimit};
 use serde::Serialize;
+use support::thousands;
 use vault::Vault;
 use vault::clock::Clock;
 use vault::instance::Instance;
 
-use crate::command::{PROGRAM, thousands};
+use crate::command::PROGRAM;
 
 const MEGABYTE: u64 = 1_000_000;
 

@@ -1,13 +1,11 @@
 //! What `quorate release run` prints at its end: a paragraph for one release, a table for several.
 
-use std::fmt::Write;
-
 use engine::run::Outcome;
 use pages::report::bound;
+use pages::terminal::Table;
 use privacy::Budget;
 use publication::Manifest;
-
-use crate::command::thousands;
+use support::thousands;
 
 /// The result for people. Of a held release it has nothing that was measured.
 pub(super) fn of(outcomes: &[Outcome]) -> String {
@@ -26,11 +24,7 @@ fn table(outcomes: &[Outcome]) -> String {
         text += "For a held release: quorate release review RELEASE --by OFFICER\n";
     }
     text.push('\n');
-    let width = outcomes.iter().map(|it| it.publication.manifest.id.len()).max().unwrap_or(0);
-    let mut row = |release: &str, state: &str, cells: &str, rho: &str| {
-        let _ = writeln!(text, "{release:<width$}  {state:<17}  {cells:>11}  {rho}");
-    };
-    row("release", "state", "cells shown", "rho charged");
+    let mut table = Table::new(["release", "state", "cells shown", "rho charged"], [2]);
     let mut total = Budget::ZERO;
     for outcome in outcomes {
         let manifest = &outcome.publication.manifest;
@@ -41,10 +35,10 @@ fn table(outcomes: &[Outcome]) -> String {
         };
         let charged = outcome.charged.unwrap_or(Budget::ZERO);
         total = total.saturating_add(charged);
-        row(&manifest.id, state, &cells, &charged.rho.to_string());
+        table.row([&manifest.id, state, &cells, &charged.rho.to_string()]);
     }
-    row("total", "", "", &total.rho.to_string());
-    text
+    table.row(["total", "", "", &total.rho.to_string()]);
+    text + &table.to_string()
 }
 
 /// The tables that are withheld because too few of their groups had enough people.

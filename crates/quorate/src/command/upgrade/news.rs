@@ -5,6 +5,7 @@ use std::fs;
 use error::{Kind, Result, io_error};
 use planning::policy::{Lacking, Policy, name_levels};
 use serde::Serialize;
+use support::replace_file;
 use vault::Vault;
 use vault::instance::Instance;
 
@@ -128,11 +129,10 @@ pub fn drop_prices(instance: &Instance) -> Result<()> {
     let mut replaced = Vec::new();
     for listed in priced {
         let path = instance.policy_dir().join(format!("{}.toml", listed.product.name));
-        let [kept, draft] = ["priced", "new"].map(|ending| path.with_added_extension(ending));
+        let kept = path.with_added_extension("priced");
         if path.is_file() {
-            let written = fs::copy(&path, &kept)
-                .and_then(|_| fs::write(&draft, listed.product.catalogue))
-                .and_then(|()| fs::rename(&draft, &path));
+            let written =
+                fs::copy(&path, &kept).and_then(|_| replace_file(&path, listed.product.catalogue));
             written.map_err(|cause| io_error("write", &path, &cause))?;
             replaced.push((kept, path));
         }

@@ -32,7 +32,7 @@ use crate::postgres::relay::{Relay, opening};
 use crate::postgres::session;
 use crate::postgres::wrong::{INSUFFICIENT_RESOURCES, QUERY_CANCELED};
 use crate::postmasters::role;
-use crate::service::{Call, Service, Told};
+use crate::service::{Call, Service, StatementResult};
 
 /// The number of rows in one batch.
 const PART: usize = 8_192;
@@ -80,7 +80,11 @@ impl Prepared {
     }
 
     /// Runs it.
-    pub async fn rows(mut self, service: &'static Service, user: &str) -> Result<Told, Wrong> {
+    pub async fn rows(
+        mut self,
+        service: &'static Service,
+        user: &str,
+    ) -> Result<StatementResult, Wrong> {
         let told = self.session.rows(self.columns, service, user).await?;
         if self.session.reset().await.is_ok() {
             self.session.leave(service);
@@ -248,7 +252,7 @@ impl Session {
         schema: SchemaRef,
         service: &'static Service,
         user: &str,
-    ) -> Result<Told, Wrong> {
+    ) -> Result<StatementResult, Wrong> {
         let mut text = BytesMut::new();
         let none = |(), _: &mut BytesMut| Ok(IsNull::Yes);
         let bound = frontend::bind("", "", [], [], none, [], &mut text);
@@ -271,7 +275,7 @@ impl Session {
             }
             if message.is_none() {
                 let notices = std::mem::take(&mut self.notices);
-                return Ok(Told { schema, rows, notices, charged: false, held });
+                return Ok(StatementResult { schema, rows, notices, charged: false, held });
             }
         }
     }

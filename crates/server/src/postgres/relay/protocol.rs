@@ -3,7 +3,7 @@
 //! PostgreSQL answers messages in order, so the relay queues all that it sends, the client's and its own. A reply belongs to the
 //! first in the queue, and the last reply of its kind removes it. With `Parse, Bind, Execute, Sync` queued, `ParseComplete` removes
 //! the first; an error then removes the next two, which PostgreSQL skips; `ReadyForQuery` empties the queue.
-//! Source: PostgreSQL 16, §55.2. Test: `tests/wires/sequences.rs`.
+//! Source: PostgreSQL 16, §55.2. Test: `tests/protocols/sequences.rs`.
 
 use std::collections::VecDeque;
 

@@ -25,14 +25,14 @@ use crate::postgres::messages::{Messages, PIECE, in_time, statement_text};
 use crate::postgres::questions::Questions;
 use crate::postgres::rewrites::for_postgres;
 use crate::postgres::wrong;
-use crate::postmasters::Kept;
+use crate::postmasters::StartedInstance;
 use crate::service::{Asker, Service};
 
 impl Relay {
     /// Relays everything until the client leaves or causes a fatal error, or the server stops.
     pub async fn run(
         (service, asker, questions): Who,
-        (postmaster, begun): (Kept, Begun),
+        (postmaster, begun): (StartedInstance, Begun),
         (client, read): (MaybeTls, BytesMut),
         cancels: &ConnectionHandle,
         (stopping, leaving): (watch::Receiver<bool>, impl Future<Output = ()>),
