@@ -19,13 +19,13 @@ pub struct CalendarDay {
     pub hours: Vec<u8>,
 }
 
-/// What is known of one step.
+/// What is known of one step. Every sighting looks one up, so a month's must fit the processor's fastest cache.
 #[derive(Clone, Copy)]
 struct Step {
-    day: usize,
+    day: u8,
     hour: u8,
     /// The first step of the next band of three hours.
-    band_end: usize,
+    band_end: u16,
 }
 
 /// The steps since the first loaded day began.
@@ -57,10 +57,10 @@ impl Calendar {
     #[must_use]
     pub fn new(days: &[CalendarDay]) -> Self {
         let (mut steps, mut firsts, mut nights) = (Vec::new(), vec![0], Vec::new());
-        for (day, CalendarDay { hours, .. }) in days.iter().enumerate() {
+        for (day, CalendarDay { hours, .. }) in (0..).zip(days) {
             nights.push(steps.len() + hours.partition_point(|hour| *hour < 3));
             for band in hours.chunk_by(|hour, next| hour / 3 == next / 3) {
-                let band_end = steps.len() + band.len();
+                let band_end = u16::try_from(steps.len() + band.len()).unwrap_or(u16::MAX);
                 steps.extend(band.iter().map(|&hour| Step { day, hour, band_end }));
             }
             firsts.push(steps.len());
@@ -86,7 +86,7 @@ impl Calendar {
     #[must_use]
     #[inline]
     pub fn day(&self, step: usize) -> usize {
-        self.steps.get(step).map_or(self.days().saturating_sub(1), |step| step.day)
+        self.steps.get(step).map_or(self.days().saturating_sub(1), |step| step.day.into())
     }
 
     /// The local hour of a step. The steps after the last day are those of a night.
@@ -130,7 +130,7 @@ impl Calendar {
     /// The first step of the band after that of a step. It also tells the bands of different dates apart.
     #[inline]
     pub(crate) fn band_end(&self, step: usize) -> usize {
-        self.steps.get(step).map_or(usize::MAX, |step| step.band_end)
+        self.steps.get(step).map_or(usize::MAX, |step| step.band_end.into())
     }
 }
 

@@ -105,6 +105,12 @@ impl Default for Learned {
 }
 
 impl Learned {
+    /// The values on which a person's places depend, with the prior for all others.
+    #[must_use]
+    pub fn of_placement(&self) -> Self {
+        Self { overlap: self.overlap, inertia: self.inertia, ..Self::default() }
+    }
+
     /// The same for another month, whose masts have other numbers.
     #[must_use]
     pub fn without_masts(self) -> Self {

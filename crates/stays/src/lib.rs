@@ -6,6 +6,7 @@
 //!
 //! 1. `home` finds the usual home, from the evenings and nights.
 //! 2. `places` assigns each sighting to a place, with a hidden Markov model. Consecutive sightings at one place are a run.
+//!    This step is the dearest, so a caller may keep its result (`placement`).
 //! 3. `lengths` gives each run a posterior length, and `stays` draws it: a long run is a stay, and a short one a pass.
 //!    A stay also gets a weight, for the like stays that fell into silences.
 //! 4. `times` lays the stays out in time; `trips` and `workplace` follow from them.
@@ -14,7 +15,7 @@
 //!
 //! What depends on the network is in [`Learned`], which `learning` estimates from noisy sums. All other numbers are in
 //! `parameters`. Guarantee: a person's month is a function of their sightings, address and token, of the public network
-//! and calendar, and of [`Learned`]. The method: docs/stays.md.
+//! and calendar, and of [`Learned`]. The method: docs/method.md.
 
 mod calendar;
 mod geometry;

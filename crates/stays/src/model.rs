@@ -1,6 +1,7 @@
 //! The steps of the model in their order, and what goes in and comes out.
 
 pub mod home;
+pub mod placement;
 pub mod places;
 pub mod runs;
 pub mod stays;
@@ -11,6 +12,7 @@ pub mod workplace;
 use std::sync::Arc;
 
 use self::home::Home;
+use self::placement::Placement;
 use self::places::{Place, PlaceSampler};
 use self::runs::{Pass, Run};
 use self::stays::Stay;
@@ -42,6 +44,8 @@ pub struct Phone<'month> {
     pub home: Home,
     /// The person's secret random number.
     pub token: u32,
+    /// What [`Model::pack_placement`] gave for the same sightings, home and token; empty if that is not known.
+    pub placement: &'month [u64],
 }
 
 /// What was inferred of one person.
@@ -83,6 +87,7 @@ pub struct Context {
 pub struct Model {
     pub(crate) context: Context,
     sampler: PlaceSampler,
+    placement: Placement,
     month: Month,
 }
 
@@ -104,7 +109,7 @@ impl Model {
             phone_use,
             densities,
         };
-        Self { context, sampler, month: Month::default() }
+        Self { context, sampler, placement: Placement::default(), month: Month::default() }
     }
 
     /// The month of the person who was inferred last.
@@ -113,11 +118,23 @@ impl Model {
         &self.month
     }
 
+    /// Appends the places and spans of the person who was inferred last. With these, another model of the same days and
+    /// the same [`Learned::of_placement`] infers the person several times as fast, and finds what it would without them.
+    pub fn pack_placement(&self, words: &mut Vec<u64>) {
+        self.placement.pack(words);
+    }
+
     /// Infers the month of a person. Somebody who was never seen has no stay.
     pub fn infer(&mut self, phone: Phone<'_>) -> &Month {
         let (context, month, dice) = (&self.context, &mut self.month, Dice { token: phone.token });
-        let observations = self.sampler.assign(phone, context, &mut month.places);
-        runs::find(observations, &month.places, context, &mut month.runs);
+        let placement = &mut self.placement;
+        if placement.unpack(phone.placement).is_none() {
+            self.sampler.assign(phone, context, placement);
+        }
+        month.places.clear();
+        let sampled = placement.places.iter();
+        month.places.extend(sampled.map(|place| Place::new(place, &context.network, dice)));
+        runs::find(&placement.spans, &month.places, context, &mut month.runs);
         stays::draw(month, context, dice);
         times::settle(month, context, dice);
         trips::find(month, context);

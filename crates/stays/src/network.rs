@@ -73,7 +73,7 @@ pub fn squared_way(straight: f32, [from_m, to_m]: [f32; 2]) -> f32 {
 pub struct Neighbour {
     pub antenna: u32,
     /// Below [`NEIGHBOURS`]; zero for the leading antenna itself.
-    pub rank: usize,
+    pub rank: u32,
 }
 
 type Tree = RTree<GeomWithData<[f32; 3], u32>>;
@@ -157,8 +157,12 @@ impl Network {
         for (rank, (other, squared)) in (1..NEIGHBOURS).zip(others) {
             let spacing_m = self.antenna(number).spacing_m.max(self.antenna(other.data).spacing_m);
             let rank = rank.max(floor(RANKS_BY_AREA * squared / spacing_m.powi(2)));
-            neighbours
-                .extend((rank < NEIGHBOURS).then_some(Neighbour { antenna: other.data, rank }));
+            neighbours.extend(
+                (rank < NEIGHBOURS).then_some(Neighbour {
+                    antenna: other.data,
+                    rank: crate::numbers::number(rank),
+                }),
+            );
         }
         neighbours
     }

@@ -247,6 +247,46 @@ fn a_prepared_month_counts_as_its_stays_do_without_later_objectors() {
 }
 
 #[test]
+fn kept_placements_change_no_count_and_damaged_ones_are_drawn_again() {
+    let operator = Operator::copy(&super::inference::SILENT.0.instance);
+    let (key, effort) = (BoundingKey::from_bytes([1; 16]), Effort::of(1, None));
+    let vault = Vault::open(&operator.instance).unwrap();
+    let snapshot = vault.snapshot(october()).unwrap();
+    let shelf = Shelf::of(&vault, october(), "test").unwrap().unwrap();
+    let stage = measurement::count::Stage::default();
+    measurement::count::prepare(&shelf, (&snapshot, &stage), 1, &|_| Ok(())).unwrap();
+    // The stays and the trips of five days, and the placements of all.
+    let mut tables = shelved(&operator);
+    tables.sort_by_key(|table| table.metadata().unwrap().len());
+    assert_eq!(tables.len(), 11);
+    let placements = tables.pop().unwrap();
+    let is_counted_right = |sql: &str| {
+        let plan =
+            operator.in_session(|it| it.decide(sql).unwrap().plans().next().unwrap().clone());
+        let kept =
+            count_with(&shelf, (&plan, stage.clone(), key), (&snapshot, &effort), &|_| Ok(()));
+        kept.unwrap()
+            .equals(&count_here((&plan, stage.clone()), &snapshot, key, (1, None)).unwrap())
+    };
+    let routine = "SELECT COUNT(DISTINCT subscriber_id) FROM routine GROUP BY trips_a_day";
+    for sql in [
+        "SELECT SUM(minutes) FROM stay GROUP BY day, hour",
+        "SELECT COUNT(*) FROM trip GROUP BY hour",
+        routine,
+    ] {
+        for table in &tables {
+            drop(fs::remove_file(table));
+        }
+        assert!(is_counted_right(sql) && placements.exists(), "{sql}");
+    }
+    // Only a count that reads the table can notice the damage, which lies before the footer's chunk.
+    let mut bytes = fs::read(&placements).unwrap();
+    bytes[40] ^= 1;
+    fs::write(&placements, bytes).unwrap();
+    assert!(is_counted_right(routine) && !placements.exists());
+}
+
+#[test]
 fn derived_stays_are_encrypted_follow_objections_and_lose_only_the_erased() {
     let mut operator = Operator::copy(&super::inference::SILENT.0.instance);
     operator.policy.questions.rho = "0.04".parse().unwrap();
@@ -263,7 +303,9 @@ fn derived_stays_are_encrypted_follow_objections_and_lose_only_the_erased() {
     let prepared = written();
     assert!(prepared.len() == 10 && prepared.iter().all(|(bytes, _)| bytes.starts_with(b"QENC1")));
     assert!(
-        shelved(&operator).iter().all(|it| vault::keys::Kept::of(it) == vault::keys::Kept::Stays)
+        shelved(&operator)
+            .iter()
+            .all(|it| vault::keys::RetentionClass::of(it) == vault::keys::RetentionClass::Stays)
     );
     assert!((1_450..1_550).contains(&people("06")));
     let ids: Vec<String> = (0..500).map(|it| format!("silent-{it:06}")).collect();

@@ -11,7 +11,7 @@ use crate::learned::{
 };
 use crate::model::Sighting;
 use crate::network::Network;
-use crate::numbers::float;
+use crate::numbers::{float, index};
 use crate::parameters::STEP_MINUTES;
 
 /// The ranks, and for each class of gaps the pairs of sightings with the same antenna and with another.
@@ -49,7 +49,7 @@ pub fn overlap(sightings: &[Sighting], network: &Network, calendar: &Calendar) -
         let antenna = night.iter().min_by_key(distance).map(|sighting| sighting.antenna);
         let around = last_night.map_or(&[][..], |last| network.neighbours(last));
         if let Some(neighbour) = around.iter().find(|other| Some(other.antenna) == antenna) {
-            ranks[rank_class(neighbour.rank)] += 1.0;
+            ranks[rank_class(index(neighbour.rank))] += 1.0;
         }
         last_night = antenna;
     }

@@ -57,8 +57,11 @@ pub fn vector(
     let sightings = thinned(phone.sightings, kept_share, dice);
 
     let whole = totals(model.infer(phone), &calendar, district_of);
-    let thin =
-        totals(model.infer(Phone { sightings: &sightings, ..phone }), &calendar, district_of);
+    let thin = totals(
+        model.infer(Phone { sightings: &sightings, placement: &[], ..phone }),
+        &calendar,
+        district_of,
+    );
     // The units leave nearly every vector within its norm. Clipping would take most from those whose weights add most by
     // chance, and so raise the scales. Different districts grow about with the root of the days.
     let days = float(calendar.days());

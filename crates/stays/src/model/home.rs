@@ -8,7 +8,7 @@ use crate::calendar::Calendar;
 use crate::geometry::Position;
 use crate::model::Sighting;
 use crate::network::Network;
-use crate::numbers::{Dice, float};
+use crate::numbers::{Dice, float, index, number};
 use crate::parameters::{
     FIRM_HOME_NIGHTS, HOME_AT_ADDRESS, HOME_BY_DAY, HOME_IN_SIGHT_ODDS, HOME_PRIOR_BANDS,
     NIGHT_SHARE_AT_HOME, NIGHT_SHARE_ON_VISITS, VISITOR_DAYS_SHARE_MAX,
@@ -70,12 +70,15 @@ impl Home {
         if let Some(antenna) = nearest.filter(|antenna| serves_address(*antenna)) {
             add(&mut uses, &Use { antenna, by_night: HOME_PRIOR_BANDS, ..Use::default() });
         }
-        let score = |used: &Use| {
-            let factor = if serves_address(used.antenna) { HOME_AT_ADDRESS } else { 1.0 };
-            factor * (used.by_night + HOME_BY_DAY * used.by_day)
-        };
+        let unweighted = |used: &Use| used.by_night + HOME_BY_DAY * used.by_day;
         let in_country = uses.iter().filter(|used| used.antenna != network.abroad());
-        let scored = in_country.map(|used| (score(used), used.antenna));
+        // Most antennas could not win even at the address, which spares asking whether they serve it.
+        let to_beat = in_country.clone().map(unweighted).fold(0.0, f32::max);
+        let contenders = in_country.filter(|used| HOME_AT_ADDRESS * unweighted(used) >= to_beat);
+        let scored = contenders.map(|used| {
+            let factor = if serves_address(used.antenna) { HOME_AT_ADDRESS } else { 1.0 };
+            (factor * unweighted(used), used.antenna)
+        });
         let best = scored.max_by(|one, other| one.0.total_cmp(&other.0));
         let outside = Self {
             antenna: network.outside(),
@@ -107,8 +110,7 @@ impl Home {
         if !(is_at_address || is_often_seen && at_home.is_like_a_home()) {
             return outside;
         }
-        let nights_needed =
-            FIRM_HOME_NIGHTS.min(crate::numbers::number(calendar.days().div_ceil(2)));
+        let nights_needed = FIRM_HOME_NIGHTS.min(number(calendar.days().div_ceil(2)));
         let is_firm = at_home.nights.count_ones() >= nights_needed
             && 2.0 * at_home.by_night >= everywhere.by_night;
         // A home is kept for a year, so it depends on no antenna that might be shut later but its own.
@@ -119,21 +121,63 @@ impl Home {
 
 /// The use of each antenna, ascending by its number.
 fn uses(sightings: &[Sighting], calendar: &Calendar) -> Vec<Use> {
-    let mut uses: Vec<Use> = Vec::new();
-    let parts: Vec<Sighting> = crate::model::places::cut_at_bands(sightings, calendar).collect();
-    for band in parts.chunk_by(|one, next| next.first < calendar.band_end(one.first)) {
-        let (step, share) = (band[0].first, 1.0 / float(band.len()));
+    let mut tally = UseTally { uses: Vec::with_capacity(SLOTS / 4), recent: [0; SLOTS] };
+    // The antennas of the band that is being read, and its first step.
+    let mut band: Vec<u32> = Vec::new();
+    let (mut band_first, mut band_end) = (0, 0);
+    for whole in sightings {
+        let mut step = whole.first;
+        // A sighting counts in each band that it reaches into.
+        while step <= whole.last {
+            if step >= band_end {
+                tally.add_band(band_first, &band, calendar);
+                band.clear();
+                (band_first, band_end) = (step, calendar.band_end(step));
+            }
+            band.push(whole.antenna);
+            step = band_end;
+        }
+    }
+    tally.add_band(band_first, &band, calendar);
+    tally.uses.sort_unstable_by_key(|used| used.antenna);
+    tally.uses
+}
+
+/// The slots of [`UseTally::recent`].
+const SLOTS: usize = 256;
+
+/// The uses of antennas, in the order in which they were first seen.
+struct UseTally {
+    uses: Vec<Use>,
+    /// For each remainder of an antenna's number, the position of the last such antenna. It spares nearly every search.
+    recent: [u32; SLOTS],
+}
+
+impl UseTally {
+    /// Divides the band that has a step among the antennas of its sightings.
+    fn add_band(&mut self, step: usize, antennas: &[u32], calendar: &Calendar) {
         let (day, hour) = (calendar.day(step), calendar.hour(step));
+        let share = 1.0 / float(antennas.len());
         let part = if (6..21).contains(&hour) {
             Use { by_day: share, ..Use::default() }
         } else {
             Use { by_night: share, nights: 1 << (day + usize::from(hour >= 21)), ..Use::default() }
         };
-        for &Sighting { antenna, .. } in band {
-            add(&mut uses, &Use { antenna, ..part });
+        for &antenna in antennas {
+            self.of(antenna).add(&part);
         }
     }
-    uses
+
+    #[inline]
+    fn of(&mut self, antenna: u32) -> &mut Use {
+        let recent = &mut self.recent[index(antenna) % SLOTS];
+        if self.uses.get(index(*recent)).is_none_or(|used| used.antenna != antenna) {
+            let known = self.uses.iter().position(|used| used.antenna == antenna);
+            *recent = number(known.unwrap_or(self.uses.len()));
+            self.uses.extend(known.is_none().then_some(Use { antenna, ..Use::default() }));
+        }
+        &mut self.uses[index(*recent)]
+    }
 }
 
 /// Adds some bands to the use of their antenna.

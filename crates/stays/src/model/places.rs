@@ -17,6 +17,7 @@ mod filter;
 use crate::calendar::{Calendar, minute_of};
 use crate::geometry::{Centroid, Position};
 use crate::learned::Learned;
+use crate::model::placement::{Placement, SampledPlace, Span};
 use crate::model::{Context, Month, Phone, Sighting};
 use crate::network::Network;
 use crate::numbers::{Dice, float, index, number};
@@ -36,6 +37,14 @@ pub struct Place {
 }
 
 impl Place {
+    /// A sampled place, with a point that is drawn around its mean.
+    pub(crate) fn new(sampled: &SampledPlace, network: &Network, dice: Dice) -> Self {
+        let SampledPlace { antenna, antennas, mean } = *sampled;
+        let mean = network.middle(antenna).map(|middle| mean.unwrap_or(middle));
+        let position = mean.map(|mean| network.scattered(mean, (antenna, antennas), dice));
+        Self { antenna, mean, position }
+    }
+
     /// The metres to another place.
     pub(crate) fn distance_m(&self, other: &Self, network: &Network) -> f32 {
         match (self.mean, other.mean) {
@@ -67,7 +76,7 @@ pub struct Observation {
 }
 
 /// Each sighting, cut where a band of three hours ends.
-pub fn cut_at_bands<'all>(
+fn cut_at_bands<'all>(
     sightings: &'all [Sighting],
     calendar: &'all Calendar,
 ) -> impl Iterator<Item = Sighting> + 'all {
@@ -110,16 +119,11 @@ impl PlaceSampler {
         }
     }
 
-    /// Replaces `places` by those of a person, and returns the person's observations, each with its place.
-    pub fn assign(
-        &mut self,
-        phone: Phone<'_>,
-        context: &Context,
-        places: &mut Vec<Place>,
-    ) -> &[Observation] {
-        places.clear();
+    /// Replaces `placement` by that of a person.
+    pub fn assign(&mut self, phone: Phone<'_>, context: &Context, placement: &mut Placement) {
+        placement.clear();
         if phone.sightings.is_empty() {
-            return &[];
+            return;
         }
         self.observe(phone, &context.calendar);
         self.counts.start(&self.antennas, &self.positions, &self.overlap, &context.network);
@@ -138,8 +142,9 @@ impl PlaceSampler {
                 start = night;
             }
         }
-        self.merge(phone, &context.network, places);
-        &self.observations
+        self.merge(&context.network, &mut placement.places);
+        let at_one_place = self.observations.chunk_by(|one, next| one.place == next.place);
+        placement.spans.extend(at_one_place.map(span_of));
     }
 
     /// The position of an antenna among the person's, to which it is added if it is new.
@@ -216,7 +221,7 @@ impl PlaceSampler {
     }
 
     /// Joins the places that have the same commonest antenna, and gives the observations the numbers of the joined ones.
-    fn merge(&mut self, phone: Phone<'_>, network: &Network, places: &mut Vec<Place>) {
+    fn merge(&mut self, network: &Network, places: &mut Vec<SampledPlace>) {
         let commonest = self.counts.commonest_antennas();
         let mut numbers = vec![None; self.antennas.len()];
         let mut leaders = vec![commonest[Month::HOME]];
@@ -237,12 +242,23 @@ impl PlaceSampler {
                 centroids[place].1 += 1;
             }
         }
-        let dice = Dice { token: phone.token };
         places.extend(leaders.iter().zip(centroids).map(|(leader, (centroid, antennas))| {
-            let antenna = self.antennas[*leader];
-            let mean = network.middle(antenna).map(|middle| centroid.position().unwrap_or(middle));
-            let position = mean.map(|mean| network.scattered(mean, (antenna, antennas), dice));
-            Place { antenna, mean, position }
+            SampledPlace { antenna: self.antennas[*leader], antennas, mean: centroid.position() }
         }));
+    }
+}
+
+/// The span of consecutive observations at one place; there is at least one.
+fn span_of(observations: &[Observation]) -> Span {
+    let mut sighted = observations.iter().filter(|observation| observation.antenna.is_some());
+    let first_sighted = sighted.clone().next();
+    Span {
+        place: observations[0].place,
+        first: observations[0].first,
+        last: observations[observations.len() - 1].last,
+        sighted: first_sighted
+            .zip(sighted.next_back())
+            .map(|(first, last)| [first.first, last.last]),
+        has_night: observations.iter().any(|observation| observation.antenna.is_none()),
     }
 }

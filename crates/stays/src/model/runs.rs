@@ -2,7 +2,8 @@
 
 use crate::calendar::minute_of;
 use crate::kind::{History, Kind, Way};
-use crate::model::places::{Observation, Place};
+use crate::model::placement::Span;
+use crate::model::places::Place;
 use crate::model::{Context, Month};
 use crate::parameters::{
     DETOUR, LEAST_TRAVEL, NIGHT_ROOM_MINUTES, STAY_MINUTES_MIN, STEP_MINUTES, WORK_MINUTES_MIN,
@@ -47,36 +48,29 @@ pub struct Pass {
     pub end: usize,
 }
 
-/// Replaces `runs` by those of a person's observations.
-pub fn find(
-    observations: &[Observation],
-    places: &[Place],
-    context: &Context,
-    runs: &mut Vec<Run>,
-) {
+/// Replaces `runs` by those of a person's spans.
+pub fn find(spans: &[Span], places: &[Place], context: &Context, runs: &mut Vec<Run>) {
     runs.clear();
     let month_end = minute_of(context.calendar.len());
     // The runs from `waiting` on have had no sighting after them yet.
     let (mut seen_before, mut waiting) = (0.0, 0);
-    for same in observations.chunk_by(|one, next| one.place == next.place) {
-        let mut sighted = same.iter().filter(|observation| observation.antenna.is_some());
-        let (first_sighted, last_sighted) = (sighted.clone().next(), sighted.next_back());
-        if let Some(sighted) = first_sighted {
-            runs[waiting..].iter_mut().for_each(|run| run.seen_after = sighted.first);
+    for span in spans {
+        if let Some([first_sighted, _]) = span.sighted {
+            runs[waiting..].iter_mut().for_each(|run| run.seen_after = first_sighted);
             waiting = runs.len();
         }
         runs.push(Run {
-            place: same[0].place,
-            first: same[0].first,
-            last: same[same.len() - 1].last,
+            place: span.place,
+            first: span.first,
+            last: span.last,
             seen_before,
             seen_after: month_end,
-            slack_before: same[0].first,
+            slack_before: span.first,
             slack_after: NIGHT_ROOM_MINUTES,
-            is_night: same.iter().any(|observation| observation.antenna.is_none()),
+            is_night: span.has_night,
             kind: Kind { history: History::None, way: Way::None },
         });
-        seen_before = last_sighted.map_or(seen_before, |sighted| sighted.last);
+        seen_before = span.sighted.map_or(seen_before, |[_, last_sighted]| last_sighted);
     }
     find_slack(runs, places, context);
     find_histories(runs, places.len());

@@ -4,8 +4,8 @@
 //! Work, a shop with u = 3, and home give 3 trips to the shop and 3 from it, and 1 − 3 = −2 trips straight home: on the
 //! two days on which the shop was missed, a trip straight home was counted that nobody made.
 //!
-//! No row can be negative, so such a correction is taken from what the person's other trips add: first from those between
-//! the same places, and then from all. Every trip that is counted was seen, and weighs one or more.
+//! No row can be negative, so such a correction is taken from what all the person's trips add, in proportion.
+//! Every trip that is counted was seen, and weighs one or more.
 
 use crate::model::Month;
 use crate::parameters::{STEP_MINUTES, STOPS_BETWEEN_MAX, TRIP_MIN_M, WEIGHT_MAX};

@@ -197,7 +197,7 @@ impl Town {
             Some(self.address(person)),
             is_near,
         );
-        Phone { sightings, home, token }
+        Phone { sightings, home, token, placement: &[] }
     }
 
     /// Each person's sightings. People's use of their phones differs by a factor of two either way.

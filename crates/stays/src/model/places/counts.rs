@@ -94,7 +94,7 @@ impl Counts {
         for (place, leading) in antennas.iter().enumerate() {
             for neighbour in network.neighbours(*leading) {
                 if let Some(antenna) = index(positions[index(neighbour.antenna)]).checked_sub(1) {
-                    let prior = overlap[neighbour.rank];
+                    let prior = overlap[index(neighbour.rank)];
                     pairs.push((antenna, Link { place, prior, sightings: 0.0 }));
                     sizes[antenna] += 1;
                 }
