@@ -25,6 +25,12 @@ contribution_bound = 12
 quality_rho = "0.01"
 delta = "1e-12"
 tables = [{ name = "district_day", rho = "0.05", rows_rho = "0.3" }]
+[[family]]
+rows = ["present_lad", "daypart", "day_type"]
+contribution_bound = 2
+quality_rho = "0.005"
+delta = "1e-12"
+tables = [{ name = "lad_daypart", rho = "0.01", average_day_rho = "0.02" }]
 "#;
 
 #[test]
@@ -146,6 +152,11 @@ fn a_place_opens_on_its_own_figures(served: &Served) {
     for view in ["overview", "visitors", "everybody"] {
         let empty = page("all-buyer", &format!("code=HS3&view={view}"));
         assert!(!empty.contains("data-chart") && !empty.contains("For all of"), "{view}: {empty}");
+    }
+    // Only the authority has parts of the day. Its table, and the one that stands in for its hidden parts, keep their addresses.
+    for table in ["footfall_dayparts", "nearest_hours"] {
+        let file = served.signed_in("all-buyer").get(&format!("/place?code=HS1&csv={table}"));
+        assert!(file.status == 200 && file.body.contains("S12000013"), "{table}: {}", file.body);
     }
 }
 

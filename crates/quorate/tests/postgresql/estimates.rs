@@ -257,6 +257,22 @@ fn every_table_and_report_of_the_whole_demo_has_one_number_for_each_thing() {
 }
 
 #[test]
+#[ignore = "makes a demo of a whole month; `cargo xtask check --slow --step estimates`"]
+fn a_month_publishes_two_thirds_of_the_towns_cells_by_weekday_from_six_to_midnight() {
+    let folder = tempfile::TempDir::new().unwrap();
+    succeeds(
+        folder.path(),
+        &["demo", "--no-serve", "--dir", "demo", "--days", "31", "--months", "1"],
+    );
+    let sql = "SELECT count(daily_visitors) AS published FROM figures.daily_visitors_by_day_of_week_and_daypart \
+               WHERE kind = 'district' AND place LIKE 'LU%' AND daypart >= '06'";
+    let answer = quorate(&folder.path().join("demo/data"), &["--json", "query", sql]);
+    let answer: Value = serde_json::from_slice(&answer.stdout).unwrap();
+    // Seven districts, seven days, and four parts of a day.
+    assert!(3 * answer["rows"][0]["published"].as_u64().unwrap() >= 2 * 7 * 7 * 4, "{answer}");
+}
+
+#[test]
 fn a_schema_of_the_databases_own_that_is_called_estimates_does_not_stop_the_mirror() {
     let Some(mirror) = Postgres::start() else { return };
     let operator = operator();
