@@ -119,6 +119,12 @@ impl<'published> Estimator<'published> {
             answer.against = Some(when);
             self.pairs_of_periods(&now, answer, &other, &before)?
         };
+        // The change of one Sunday is not that of its week.
+        let is_of_all_days = !now.keys().any(|key| key == Dimension::Day || divides_days(key));
+        let lacks_most_days = |pair: &Pair| {
+            is_of_all_days
+                && matches!(&now.when, When::Days(days) if pair.days.is_some_and(|compared| 2 * compared < days.len()))
+        };
         for estimate in &mut answer.estimates {
             let change = |pairs: &Pairs| {
                 let pair = pairs.get(&estimate.labels).filter(|pair| pair.before.value() > 0.0)?;
@@ -128,6 +134,9 @@ impl<'published> Estimator<'published> {
                 Some(Change::new(size.value(), pair, estimate.unit))
             };
             estimate.comparison = Some(match &pairs {
+                Ok(pairs) if pairs.get(&estimate.labels).is_some_and(lacks_most_days) => {
+                    Comparison::Break(Break::OtherDays)
+                }
                 Ok(pairs) => match change(pairs) {
                     None => Comparison::Break(Break::OneHidden),
                     Some(change) if change.says_nothing() => Comparison::Break(Break::TooUncertain),

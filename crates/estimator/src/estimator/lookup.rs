@@ -157,7 +157,9 @@ impl<'published> Estimator<'published> {
     /// How many of a table's keys a request adds over; none if the table cannot answer it.
     pub(super) fn keys_added_for(&self, request: &Request, layout: &Layout<'_>) -> Option<usize> {
         let can_add = |key: &Dimension| {
+            // Zones overlap and cover only part of the area, so their sum is the total of nothing.
             request.measure.counted().adds_over(*key)
+                && !key.is_zone()
                 && (!is_place(*key) || self.published.sees_all_places())
         };
         let has_keys =

@@ -33,6 +33,16 @@ fn a_rise_of_a_fifth_is_called_in_one_place_and_in_all() {
 }
 
 #[test]
+fn a_week_has_no_change_against_one_that_lacks_most_days() {
+    let against = |loaded: &str| {
+        let operator = Operator::of([Release::footfall("2026-10", loaded, |_, day| habit(day))]);
+        compared(&operator, Request::new(&VISITS).during(days("2026-10-12", 7)), "LU2")
+    };
+    assert!(matches!(against("11-18"), Comparison::Break(Break::OtherDays)));
+    assert_eq!(against("8-18").change().unwrap().days, Some(4));
+}
+
+#[test]
 fn unchanged_habits_are_no_change_whichever_days_two_months_have() {
     let mut rng = fastrand::Rng::with_seed(1);
     for _ in 0..10 {
