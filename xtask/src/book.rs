@@ -52,7 +52,7 @@ fn render(root: &Path, folder: &Path) -> Result<PathBuf, Box<dyn Error>> {
         fs::create_dir_all(copy.with_file_name(""))?;
         fs::copy(root.join(file), copy)?;
     }
-    fs::write(folder.join("src/SUMMARY.md"), summary(root, &files)?)?;
+    fs::write(folder.join("src/SUMMARY").with_extension("md"), summary(root, &files)?)?;
     fs::write(folder.join("book.toml"), SETTINGS)?;
     let built = Command::new("mdbook").arg("build").arg(folder).output();
     said(built.map_err(|cause| {

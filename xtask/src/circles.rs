@@ -80,7 +80,9 @@ fn home(files: &BTreeMap<Module, Paths>, from: &Module, path: &[String]) -> Opti
                 let offer =
                     files.get(&module)?.iter().find(|it| it.1 && it.0.last() == Some(first));
                 let offer = offer.filter(|it| module != *from || it.0 != path);
-                return offer.map_or(Some(module.clone()), |it| home(files, &module, &it.0));
+                let Some((offered, _)) = offer else { return Some(module) };
+                // What is offered may be a module, in which the rest of the path goes on.
+                return home(files, &module, &[offered, others].concat());
             }
         }
         rest = others;

@@ -58,7 +58,10 @@ fn function(source: &str, inside: Range<usize>) -> Option<(&str, Range<usize>)> 
     starts.chain([0]).find_map(|start| {
         let rest = &source[start..];
         let line = rest.lines().next()?;
-        let is_qualifier = |it: &&str| it.starts_with("pub") || ["const", "async"].contains(it);
+        // The visibility `pub(in crate::count)` has two words.
+        let is_qualifier = |it: &&str| {
+            it.starts_with("pub") || it.starts_with("crate::") || ["const", "async"].contains(it)
+        };
         line.split_whitespace().find(|it| !is_qualifier(it)).filter(|it| *it == "fn")?;
         let indent = &line[..line.len() - line.trim_start().len()];
         let (open, close) = (rest.find("{\n")?, rest.find(&format!("\n{indent}}}\n"))?);

@@ -132,6 +132,11 @@ fn of_story(story: &str, archive: &str) -> Surface {
             of_folder(&release.unwrap().path(), &mut all);
         }
         of_folder(&world.path("export"), &mut all);
+        // A product has this column only if noise lets a marked cell be published. One function writes it for all.
+        if all.values().any(|names| names.contains("outage")) {
+            let tables = all.iter_mut().filter(|(what, _)| what.ends_with("/data.csv"));
+            tables.for_each(|(_, columns)| columns.extend(["outage".to_owned()]));
+        }
     }
     all
 }
@@ -147,8 +152,8 @@ fn of_folder(folder: &Path, all: &mut Surface) {
             all.entry("keys of manifest.json".to_owned()).or_default().extend(keys(&manifest));
         } else if file.extension().is_some_and(|it| it == "csv") {
             let mut table = csv::Reader::from_path(&file).unwrap();
-            let columns = table.headers().unwrap().iter().map(str::to_owned).collect();
-            all.insert(format!("columns of {product}/{name}"), columns);
+            let columns = all.entry(format!("columns of {product}/{name}")).or_default();
+            columns.extend(table.headers().unwrap().iter().map(str::to_owned));
         }
         all.entry(format!("files of {product}")).or_default().insert(name);
     }

@@ -26,11 +26,17 @@ quality_rho = "0.01"
 delta = "1e-12"
 tables = [{ name = "district_day", rho = "0.05", rows_rho = "0.3" }]
 [[family]]
-rows = ["present_lad", "daypart", "day_type"]
-contribution_bound = 2
-quality_rho = "0.005"
+rows = ["present_lad", "hour", "day_type"]
+contribution_bound = 10
+quality_rho = "0.002"
 delta = "1e-12"
-tables = [{ name = "lad_daypart", rho = "0.01", average_day_rho = "0.02" }]
+tables = [{ name = "lad_hour", rho = "0.008", average_day_rho = "0.012" }]
+[[family]]
+rows = ["present_in", "daypart", "day_type"]
+contribution_bound = 2
+quality_rho = "0.002"
+delta = "1e-12"
+tables = [{ name = "district_daypart", rho = "0.005", average_day_rho = "0.01" }]
 "#;
 
 #[test]
@@ -153,10 +159,10 @@ fn a_place_opens_on_its_own_figures(served: &Served) {
         let empty = page("all-buyer", &format!("code=HS3&view={view}"));
         assert!(!empty.contains("data-chart") && !empty.contains("For all of"), "{view}: {empty}");
     }
-    // Only the authority has parts of the day. Its table, and the one that stands in for its hidden parts, keep their addresses.
-    for table in ["footfall_dayparts", "nearest_hours"] {
+    // Only the authority has hours, and the night is hidden. Neither stand-in is on the page, but each keeps its address.
+    for (table, place) in [("footfall_hours", "S12000013"), ("nearest_hours", "HS1")] {
         let file = served.signed_in("all-buyer").get(&format!("/place?code=HS1&csv={table}"));
-        assert!(file.status == 200 && file.body.contains("S12000013"), "{table}: {}", file.body);
+        assert!(file.status == 200 && file.body.contains(place), "{table}: {}", file.body);
     }
 }
 

@@ -20,7 +20,7 @@ const RESERVE: f64 = 0.0045;
 
 const HEAD: &str = "# What a month's privacy budget pays for
 
-Written by `cargo xtask bench --page` from the results in [bench](../bench). Do not edit.
+Written by `cargo xtask bench --page` from the results in [bench](../bench/README.md). Do not edit.
 
 The default policy reserves ρ = 0.0045 of each month's privacy budget for questions. The tables show what that buys for three
 simulated operators with customers all over Great Britain. Each entry is one noisy answer. LS is the postcode area of Leeds.

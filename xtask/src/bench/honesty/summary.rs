@@ -25,7 +25,7 @@ const PLOTTED_FROM: u32 = 30;
 
 const HEAD: &str = "# How often intervals contain the truth
 
-Written by `cargo xtask bench --page` from the results in [bench](../bench). Do not edit.
+Written by `cargo xtask bench --page` from the results in [bench](../bench/README.md). Do not edit.
 
 A 95 % interval should contain the number of people before contribution bounding. This benchmark loads two months of a known population,
 releases `web_audience` and `presence`, asks questions, and compares every published number with DuckDB's count of the raw files.
