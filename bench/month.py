@@ -1,10 +1,10 @@
-"""The month: `release run --all` and four questions, beside DuckDB (docs/performance.md).
+"""The month: its load, `release run --all` and four questions, beside DuckDB (docs/performance.md).
 
     python month.py QUORATE SCRATCH SIMS [--beside OTHER] [FLAGS OF SIMULATE]    # needs duckdb, pynacl
 
 Quorate releases its default catalogue of 28 days. DuckDB counts exactly and protects nobody. It has only the tables
 that need no inferred stays, so it is compared with those products alone, and it reads the vault decrypted beforehand.
-OTHER is another version of Quorate, which loads its own vault. SCRATCH keeps the vaults for the next run.
+OTHER is another version of Quorate, which loads its own vault. SCRATCH keeps the raw files for the next run.
 """
 
 import argparse
@@ -24,6 +24,7 @@ from tables import plain
 Figures = dict[str, float]
 
 PERIOD = "2026-11"
+DAYS = 28
 PLAIN = "residents|presence|web_audience|web_usage"
 PEOPLE = "SELECT COUNT(DISTINCT subscriber_id) FROM"
 QUESTIONS = {
@@ -92,17 +93,26 @@ def copy(loaded: Path, folder: Path) -> Path:
     return folder
 
 
-def measure(program: Path, loaded: Path, folder: Path, sims: int) -> dict[str, Figures]:
-    """Asks the questions, and then releases each set of products on a new copy."""
+def size(folder: Path, tables: str) -> int:
+    """The bytes of some of the month's tables."""
+    return sum(file.stat().st_size for file in folder.glob(f"data/vault/{PERIOD}/{tables}.enc"))
+
+
+def measure(program: Path, raw: Path, loaded: Path, sims: int) -> dict[str, Figures]:
+    """Loads the files, asks the questions, and then releases each set of products on a new copy."""
+    shutil.rmtree(loaded, ignore_errors=True)
+    found = {"load": load(program, raw, loaded)}
     edit(loaded / "data/policy/policy.toml", "^# people = .*", f"people = {sims}")
     day = max(loaded.glob(f"data/vault/{PERIOD}/stay/*")).name[:10]
-    copy(loaded, folder)
-    found = {name: timed(program, folder, "query", sql.format(day=day)) for name, sql in QUESTIONS.items()}
+    folder = copy(loaded, loaded.with_name("copy"))
+    found |= {name: timed(program, folder, "query", sql.format(day=day)) for name, sql in QUESTIONS.items()}
+    sizes = {"sightings": size(loaded, "stay/*"), "vault": size(loaded, "**/*"), "stays": size(folder, "derived/*/*")}
     for name, products in {"products without stays": PLAIN, "all products": r"\w+"}.items():
         file = copy(loaded, folder) / "data/policy/policy.toml"
         edit(file, rf'^(?!(?:{products}) )\w+ = "\w+\.toml".*$', "")
         found[name] = timed(program, folder, "release", "run", "--all", "--period", PERIOD, "--partial")
-    return found
+    sizes["places"] = size(folder, "derived/*/*")
+    return found | {"bytes a SIM and day": {name: round(total / (sims * DAYS), 1) for name, total in sizes.items()}}
 
 
 def peer(loaded: Path, folder: Path) -> dict[str, Figures]:
@@ -130,14 +140,12 @@ def main() -> None:
     given, flags = parser.parse_known_args()
     scratch, sims = given.scratch, given.sims
     if not (scratch / "operator").exists():
-        world = f"--subscribers {sims} --days 28 --first-day {PERIOD}-01 --varied".split()
+        world = f"--subscribers {sims} --days {DAYS} --first-day {PERIOD}-01 --varied".split()
         timed(given.quorate, scratch / "simulated", "simulate", "--dir", str(scratch / "operator"), *world, *flags)
     found: dict[str, object] = {"sims": sims}
     for name, program in {"quorate": given.quorate, "other": given.beside}.items():
         if program:
-            if not (scratch / name).exists():
-                load(program, scratch / "operator/raw", scratch / name)
-            found[name] = measure(program, scratch / name, scratch / "copy", sims)
+            found[name] = measure(program, scratch / "operator/raw", scratch / name, sims)
     found["duckdb"] = peer(scratch / "quorate", scratch / "duckdb")
     record(f"month.py QUORATE SCRATCH {sims} {' '.join(flags)}", found)
 

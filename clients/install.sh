@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs the programs of checks.py into the folder $1: nothing outside of it but Debian packages.
+# Installs the programs of checks.py into the folder $1: nothing outside of it but Debian packages. It needs Node.js 26.
 # Programs from PyPI and npm are pinned here, sqlx in checks.py. The Debian release fixes the others; docs/clients.md shows Debian 12.
 # After changing a version, raise the number in `done-9`, so that existing folders are updated.
 set -euo pipefail
@@ -13,8 +13,6 @@ needs() { command -v "$1" > /dev/null || missing+=("$2"); }
 needs psql postgresql-client
 needs isql unixodbc
 needs java default-jdk-headless
-needs node nodejs
-needs npm npm
 needs openssl openssl
 needs Rscript r-base-core
 needs ruby ruby

@@ -18,11 +18,14 @@ jobs:
     runs-on: ubuntu-24.04
     # Debian 12 with the compiler that `rust-version` names.
     container:
-      image: rust:1.95-bookworm
+      image: rust:1.100-bookworm
       options: --init
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version-file: crates/portal/browser/package.json
       - uses: actions/cache@v4
         with:
           path: |

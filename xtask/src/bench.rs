@@ -155,7 +155,7 @@ fn check_room(folder: &Path, bytes: u64) -> Outcome {
 
 /// The metadata of a result.
 fn facts(root: &Path, workload: &str, again: &str) -> Result<Value, Box<dyn std::error::Error>> {
-    let profile = std::env::var(PROFILE).map(|it| format!("{PROFILE}={it} ")).unwrap_or_default();
+    let profile = std::env::var(PROFILE).map_or_default(|it| format!("{PROFILE}={it} "));
     Ok(json!({
         "workload": workload,
         "again": profile + again,

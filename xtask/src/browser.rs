@@ -1,6 +1,6 @@
 //! `cargo xtask browser`: the portal in headless Chromium, by role, with every product, and its pages at the size of Great Britain.
 //!
-//! It needs Node.js 20 or later with npm, and Chromium on `PATH`. The tests are in `crates/portal/browser`.
+//! It needs Node.js 26 or later with npm, and Chromium on `PATH`. The tests are in `crates/portal/browser`.
 
 use std::fs;
 use std::path::Path;

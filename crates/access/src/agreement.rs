@@ -80,7 +80,6 @@ impl Agreement {
     }
 
     /// This agreement, and then those of its sellers.
-    #[must_use]
     pub fn with_chain(&self) -> impl DoubleEndedIterator<Item = &Self> {
         std::iter::once(self).chain(&self.chain)
     }

@@ -81,7 +81,7 @@ impl Accounts {
                 let secret =
                     Secret { salt: row.get(5)?, iterations: row.get(6)?, sealed: row.get(7)? };
                 let (user, known) = (User::from_row(row)?, row.get::<_, bool>(8)?);
-                Ok((Some(user).filter(|_| known), secret))
+                Ok((known.then_some(user), secret))
             })
         })?;
         // For everybody, so that the work is the same.

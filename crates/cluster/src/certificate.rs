@@ -150,6 +150,7 @@ impl Identity {
 
     /// Accepts only nodes of the same authority.
     pub(crate) fn acceptor(self) -> Result<TlsAcceptor> {
+        #[expect(deprecated, reason = "rustls prefers AWS-LC, but our other libraries use ring")]
         let provider = Arc::new(rustls::crypto::ring::default_provider());
         let verifier =
             WebPkiClientVerifier::builder_with_provider(self.authority, provider.clone());
@@ -166,6 +167,7 @@ impl Identity {
 
     /// Connects only to a scheduler of the same authority.
     pub(crate) fn connector(self) -> Result<TlsConnector> {
+        #[expect(deprecated, reason = "rustls prefers AWS-LC, but our other libraries use ring")]
         let provider = Arc::new(rustls::crypto::ring::default_provider());
         let mut config = ClientConfig::builder_with_provider(provider)
             .with_protocol_versions(&[&rustls::version::TLS13])

@@ -9,10 +9,9 @@ use publication::{Manifest, Period};
 pub fn measured_days(release: &Manifest) -> Vec<Date> {
     let month: Vec<Date> =
         release.period.parse::<Period>().into_iter().flat_map(Period::days).collect();
-    release
-        .days()
-        .map(|days| days.positions().filter_map(|position| month.get(position).copied()).collect())
-        .unwrap_or_default()
+    release.days().map_or_default(|days| {
+        days.positions().filter_map(|position| month.get(position).copied()).collect()
+    })
 }
 
 /// The hour of the clock at which a label of an hour or a part of the day is counted.

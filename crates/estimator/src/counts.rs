@@ -166,7 +166,7 @@ impl Estimator<'_> {
 
     /// The one figure of a request, unless it is hidden or a lower bound.
     fn whole(&self, request: &Request) -> Result<Option<Quantity>> {
-        let estimates = self.estimate(request)?.map(|answer| answer.estimates).unwrap_or_default();
+        let estimates = self.estimate(request)?.map_or_default(|answer| answer.estimates);
         let is_whole = |estimate: &&Estimate| !estimate.lacks_parts && !estimate.is_lower_bound;
         Ok(estimates.first().filter(is_whole).and_then(Estimate::published).cloned())
     }

@@ -225,7 +225,7 @@ impl Estimate {
     /// What has moved it away from the published figures, in order.
     #[must_use]
     pub fn corrections(&self) -> Vec<Correction> {
-        self.published().map(|quantity| quantity.corrections.list()).unwrap_or_default()
+        self.published().map_or_default(|quantity| quantity.corrections.list())
     }
 
     /// Its state as programs read it: a sum that lacks parts is `partial`.

@@ -133,8 +133,7 @@ pub fn fall_below_threshold(now: &[Estimate], before: &[Estimate]) -> Option<usi
 pub fn busiest_day(estimator: &Estimator<'_>, request: &Request) -> Result<Option<Estimate>> {
     let mut days = estimator
         .estimate(&request.clone().by(Dimension::Day))?
-        .map(|answer| answer.estimates)
-        .unwrap_or_default();
+        .map_or_default(|answer| answer.estimates);
     if peak(&days).is_none_or(|peak| peak.contenders.len() > 1) {
         return Ok(None);
     }

@@ -110,7 +110,7 @@ impl Published for InMemory {
     }
 
     fn pools(&self, release: &Manifest) -> Result<ReleasePools> {
-        Ok(self.held(release).map(|held| held.pools.clone()).unwrap_or_default())
+        Ok(self.held(release).map_or_default(|held| held.pools.clone()))
     }
 
     fn geography(&self) -> &Geography {

@@ -55,7 +55,7 @@ fn places_of(tables: &Tables) -> BTreeMap<Level, BTreeMap<&str, &str>> {
     let mut levels: BTreeMap<Level, BTreeMap<&str, &str>> = BTreeMap::new();
     for table in tables.tables() {
         if let Some((at, level)) = table.place() {
-            let codes = table.keys.get(at).map(|it| it.codes.as_slice()).unwrap_or_default();
+            let codes = table.keys.get(at).map_or_default(|it| it.codes.as_slice());
             let codes = codes.iter().map(|it| (it.code.as_str(), it.label.as_str()));
             levels.entry(level).or_default().extend(codes);
         }

@@ -101,11 +101,9 @@ fn columns(
     }
     let status = table.cells.iter().map(|it| Some(it.status.code()));
     columns.push(("status".to_owned(), Arc::new(status.collect::<StringArray>()), false));
-    let geometries: Vec<Option<Vec<u8>>> = table
-        .keys
-        .get(place)
-        .map(|key| key.codes.iter().map(|it| places::wkb(geography, level, &it.code)).collect())
-        .unwrap_or_default();
+    let geometries: Vec<Option<Vec<u8>>> = table.keys.get(place).map_or_default(|key| {
+        key.codes.iter().map(|it| places::wkb(geography, level, &it.code)).collect()
+    });
     let geometry = |cell: usize| {
         let at = table.positions(cell).get(place).copied()?;
         geometries.get(at).and_then(Option::as_deref)

@@ -75,9 +75,7 @@ pub(crate) fn bounds<'code>(
                 let sector = at.and_then(|at| geography.sectors.get(at));
                 sector.map(|it| (it.lon, it.lat)).into_iter().collect()
             }
-            Level::District => {
-                district(geography, code).map(|it| it.outline.concat()).unwrap_or_default()
-            }
+            Level::District => district(geography, code).map_or_default(|it| it.outline.concat()),
             Level::Area | Level::Region | Level::Lad => Vec::new(),
         }
     };

@@ -212,8 +212,7 @@ fn loss(facts: &Facts, budget: Option<&MonthBudget>) -> Loss {
 }
 
 fn model(facts: &Facts, budget: Option<&MonthBudget>) -> Model {
-    let reserve =
-        budget.map(|month| format!(" of rho = {}", month.reserve_rho)).unwrap_or_default();
+    let reserve = budget.map_or_default(|month| format!(" of rho = {}", month.reserve_rho));
     Model {
         model_name: "Central",
         model_name_details: "The operator holds the records and runs the program; only releases and noisy answers are \

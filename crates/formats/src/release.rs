@@ -269,7 +269,7 @@ fn facts(
 
 /// How many days of the month a release is about, behind a title.
 fn days(of: &Manifest) -> String {
-    of.days().map(|it| format!(", {it}")).unwrap_or_default()
+    of.days().map_or_default(|it| format!(", {it}"))
 }
 
 /// `web_audience` as `Web audience`.

@@ -45,7 +45,8 @@ impl Program {
         let settings = DefaultSettings { verbose: false, ..DefaultSettings::default() };
         let quadratic = CscMatrix::zeros((width, width));
         let mut solver =
-            DefaultSolver::new(&quadratic, &self.cost, &matrix, &sums, &cones, settings);
+            DefaultSolver::new(&quadratic, &self.cost, &matrix, &sums, &cones, settings)
+                .map_err(|cause| LabError::Program(cause.to_string()))?;
         solver.solve();
         match solver.solution.status {
             SolverStatus::Solved | SolverStatus::AlmostSolved => Ok(solver.solution.x),

@@ -18,7 +18,7 @@ impl Table {
     ) -> Self {
         let mut table = comfy_table::Table::new();
         table
-            .load_preset(comfy_table::presets::NOTHING)
+            .load_style(comfy_table::presets::NOTHING)
             .add_row(headings.into_iter().collect::<Vec<_>>());
         for column in table.column_iter_mut() {
             column.set_padding((0, 2));

@@ -127,11 +127,10 @@ impl Gazetteer {
                         |it| (*it).to_owned(),
                     ),
                 name,
-                area: area
-                    .map(|it| geography.made_up_name(&it.code).unwrap_or(&it.name).to_owned())
-                    .unwrap_or_default(),
-                around: around
-                    .map(|(level, it)| (level, it.map(|it| it.code.clone()).unwrap_or_default())),
+                area: area.map_or_default(|it| {
+                    geography.made_up_name(&it.code).unwrap_or(&it.name).to_owned()
+                }),
+                around: around.map(|(level, it)| (level, it.map_or_default(|it| it.code.clone()))),
                 is_covered: coverage.is_empty()
                     || area.is_some_and(|it| coverage.contains(&it.code)),
             }
@@ -355,9 +354,8 @@ mod tests {
     #[test]
     fn a_town_leads_to_its_centre_and_a_postcode_to_its_district() {
         let all = Gazetteer::of(Geography::built_in(), &[]);
-        let first = |text: &str| {
-            all.search(text).first().map(|it| it.entry.code.clone()).unwrap_or_default()
-        };
+        let first =
+            |text: &str| all.search(text).first().map_or_default(|it| it.entry.code.clone());
         for (text, district) in [
             ("Leeds", "LS1"),
             ("stevenage", "SG1"),

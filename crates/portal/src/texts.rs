@@ -249,7 +249,7 @@ impl Texts {
     /// The day of the week of `2026-10-05`; empty for any other text.
     fn day_name(&self, day: &str) -> String {
         let number = day.parse::<jiff::civil::Date>().map(|it| it.weekday().to_monday_one_offset());
-        number.map(|it| self.word("weekday", &it.to_string())).unwrap_or_default()
+        number.map_or_default(|it| self.word("weekday", &it.to_string()))
     }
 
     /// A month `2026-10`, a day `2026-10-05` or an instant in UTC, in words.

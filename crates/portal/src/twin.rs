@@ -134,7 +134,7 @@ pub async fn with<T: Send + 'static>(
     work: impl FnOnce(&Twin, &TwinCache) -> Result<Option<T>> + Send + 'static,
 ) -> Answer<Option<T>> {
     let (login, portal) = (page_request.login()?, page_request.portal);
-    let partner = login.user.partner.as_ref().map(ToString::to_string).unwrap_or_default();
+    let partner = login.user.partner.as_ref().map_or_default(ToString::to_string);
     let done = portal.service.acting((login, Act::Released), move |run| {
         run.check_open(&partner)?;
         let twin = Twin::offered(portal.options.twin.as_deref(), run)?;

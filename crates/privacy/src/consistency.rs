@@ -193,7 +193,7 @@ pub fn reconcile_stretched(
     let forest = Forest::new(lattice, &shown);
     let least = least_people(&forest, cells);
     let measured: Vec<Estimate> =
-        cells.iter().map(|it| it.as_ref().map(Estimate::of).unwrap_or_default()).collect();
+        cells.iter().map(|it| it.as_ref().map_or_default(Estimate::of)).collect();
     let solution = two_pass(&forest, &measured, |whole| forest.complete(whole));
     let leans = leans(&forest, cells, &measured, &solution);
     let stretched: Vec<Estimate> =

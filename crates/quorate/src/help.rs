@@ -60,7 +60,7 @@ fn add_examples(command: Command, parent: &str) -> Command {
     if examples.is_empty() {
         return command;
     }
-    let before = command.get_after_help().map(|text| format!("{text}\n\n")).unwrap_or_default();
+    let before = command.get_after_help().map_or_default(|text| format!("{text}\n\n"));
     command
         .after_help(format!("{before}Examples:\n  {}", examples.join("\n  ")))
         .mut_subcommands(|inner| add_examples(inner, &path))

@@ -36,7 +36,7 @@ pub fn page(key: Option<&Key>) -> Page {
         digest(SCRIPT),
         digest(STYLE)
     );
-    let key = key.map(Key::to_string).unwrap_or_default();
+    let key = key.map_or_default(Key::to_string);
     let html = format!(
         include_str!("../page/verify.html"),
         policy = policy,

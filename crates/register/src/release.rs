@@ -64,7 +64,7 @@ pub fn check_release(folder: &Files, trust: Trust<'_>) -> Report {
         Err(cause) => Some(Err(cause.clone())),
     });
     // The name of each file here, its name in the release, and its bytes.
-    let found = facts.map(|it| it.find(folder, &singles)).unwrap_or_default();
+    let found = facts.map_or_default(|it| it.find(folder, &singles));
     let named: Vec<(&str, &[u8])> = found.iter().map(|it| (it.1, it.2)).collect();
     let files = facts.map(|it| {
         let unchanged = if singles.is_empty() { it.has_files(folder) } else { it.lists(&singles) }?;

@@ -21,7 +21,7 @@ pub fn render(board: &Scoreboard, earlier: Option<&Scoreboard>) -> String {
     if let Some(earlier) = earlier {
         text += &format!("In brackets: {}\n", earlier.program);
     }
-    let earlier_tables = earlier.map(tables).unwrap_or_default();
+    let earlier_tables = earlier.map_or_default(tables);
     for mut table in tables(board) {
         if let Some(earlier) = earlier_tables.iter().find(|earlier| earlier[0] == table[0]) {
             put_beside(&mut table, earlier);

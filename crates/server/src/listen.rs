@@ -46,6 +46,7 @@ impl Tls {
         let chain = CertificateDer::pem_slice_iter(&certificate).collect::<Result<Vec<_>, _>>();
         let chain = chain.map_err(io::Error::other)?;
         let key = PrivateKeyDer::from_pem_slice(key).map_err(io::Error::other)?;
+        #[expect(deprecated, reason = "rustls prefers AWS-LC, but our other libraries use ring")]
         let provider = Arc::new(tokio_rustls::rustls::crypto::ring::default_provider());
         let mut config = ServerConfig::builder_with_provider(provider)
             .with_safe_default_protocol_versions()

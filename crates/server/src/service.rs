@@ -164,7 +164,7 @@ impl Surroundings for Asker {
         match name {
             "quorate.purpose" => Some(self.purpose.clone()),
             FRESH => Some(if self.fresh { "on" } else { "off" }.to_owned()),
-            WITHIN => Some(self.within.map(|it| it.to_string()).unwrap_or_default()),
+            WITHIN => Some(self.within.map_or_default(|it| it.to_string())),
             INTERVALS => Some(if self.intervals { "on" } else { "off" }.to_owned()),
             RANGES => Some(if self.ranges { "on" } else { "off" }.to_owned()),
             WEIGHTED => Some(if self.weighted { "on" } else { "off" }.to_owned()),

@@ -151,7 +151,7 @@ impl Network {
     fn find_neighbours(&self, number: u32) -> Vec<Neighbour> {
         let mut neighbours = vec![Neighbour { antenna: number, rank: 0 }];
         let Some(middle) = self.middle(number) else { return neighbours };
-        let nearest = self.middles.nearest_neighbor_iter_with_distance_2(&middle.0);
+        let nearest = self.middles.nearest_neighbor_iter_with_distance_2(middle.0);
         let in_reach = nearest.take_while(|(_, squared)| *squared <= NEIGHBOUR_MAX_M.powi(2));
         let others = in_reach.filter(|(other, _)| other.data != number);
         for (rank, (other, squared)) in (1..NEIGHBOURS).zip(others) {
@@ -169,7 +169,7 @@ impl Network {
 
     /// The antenna in use whose middle is nearest to a position.
     pub(crate) fn nearest(&self, position: Position) -> Option<u32> {
-        self.middles.nearest_neighbor(&position.0).map(|antenna| antenna.data)
+        self.middles.nearest_neighbor(position.0).map(|antenna| antenna.data)
     }
 
     /// A point that is drawn around the `mean` of a place that so many `antennas` serve, and this one most.
@@ -195,7 +195,7 @@ impl Network {
 fn antenna(site: &Site, masts: &Tree) -> Antenna {
     const NEAREST: usize = 3;
     let [least, most] = SPACING_RANGE_M;
-    let others = masts.nearest_neighbor_iter_with_distance_2(&site.position.0);
+    let others = masts.nearest_neighbor_iter_with_distance_2(site.position.0);
     let others = others.filter(|(mast, _)| mast.data != site.mast);
     let distances = others.map(|(_, squared)| squared.sqrt().min(most)).chain([most; NEAREST]);
     let spacing_m = (distances.take(NEAREST).sum::<f32>() / float(NEAREST)).max(least);

@@ -4,7 +4,7 @@
 //! protects nothing: the numbers that they are drawn from are published already.
 
 use rand_chacha::ChaCha8Rng;
-use rand_core::{RngCore, SeedableRng};
+use rand_core::{Rng, SeedableRng};
 use support::float;
 
 use crate::number::whole;

@@ -69,8 +69,7 @@ impl Recount {
         let family = doings.iter().map(|it| &it.family);
         let family =
             family.clone().find(|it| it.tables.contains(&table) || it.bases.contains(&table));
-        let rows: BTreeSet<usize> =
-            family.map(|it| it.rows.iter().copied().collect()).unwrap_or_default();
+        let rows: BTreeSet<usize> = family.map_or_default(|it| it.rows.iter().copied().collect());
         let by: BTreeSet<usize> = own.dims.difference(&rows).copied().collect();
         let has_rows = !by.is_superset(&own.dims);
         let find = |tables: &[usize], dims: &BTreeSet<usize>| {
@@ -138,7 +137,7 @@ fn line(book: &Book, table: usize, row: &Row, people: Option<u64>, shares: &Shar
             "bias" => people.map(|_| "0".to_owned()),
             "outage" => Some("0".to_owned()),
             "place_error" => people.map(|_| "0.00".to_owned()),
-            "status" => Some(row.status.to_string()).filter(|_| people.is_some()),
+            "status" => people.is_some().then(|| row.status.to_string()),
             name => share(name, shares),
         };
         fields.push(field.unwrap_or_else(|| HIDDEN.to_owned()));

@@ -44,7 +44,7 @@ pub(crate) fn rate(trips: &Release<'_>, residents: &Release<'_>, land: &Geograph
         check.figure("customers", "Resident customers", Unit::Count, people);
         check.figure("rate", "Trips a person and day", Unit::Ratio, quotient(all, people));
         let purposes = trips.table(&[Purpose], Column::Trips);
-        let purposes = purposes.map(|it| it.sums([Purpose], Column::Trips)).unwrap_or_default();
+        let purposes = purposes.map_or_default(|it| it.sums([Purpose], Column::Trips));
         for (code, words) in PURPOSES.into_iter().zip(PURPOSE_WORDS) {
             if let Some(own) = purposes.get(&[code]) {
                 let rate = quotient(own.times(a_day), people);

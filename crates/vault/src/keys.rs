@@ -277,7 +277,7 @@ pub fn random_name() -> Result<String> {
 pub(crate) fn fresh() -> Result<[u8; 32]> {
     let mut entropy = SystemEntropy::new().map_err(|it| Error::fault(Code::F07, it.to_string()))?;
     let mut bytes = [0; 32];
-    for word in bytes.chunks_exact_mut(8) {
+    for word in bytes.as_chunks_mut::<8>().0 {
         let drawn = entropy.next_u64().map_err(|it| Error::fault(Code::F07, it.to_string()))?;
         word.copy_from_slice(&drawn.to_le_bytes());
     }

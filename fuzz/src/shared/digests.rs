@@ -9,5 +9,5 @@ pub fn fill_in(text: &str, files: &[(&str, &str)]) -> String {
 
 /// Files, from parts that are a name and a content in turn.
 pub fn named_files<'input>(parts: &[&'input str]) -> Vec<(&'input str, &'input str)> {
-    parts.chunks_exact(2).map(|pair| (pair[0], pair[1])).collect()
+    parts.as_chunks::<2>().0.iter().map(|pair| (pair[0], pair[1])).collect()
 }

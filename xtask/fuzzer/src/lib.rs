@@ -105,7 +105,8 @@ impl Target {
             return judge(self.price(&String::from_utf8_lossy(input)));
         }
         let parts = parts::split(input);
-        let files = parts.chunks_exact(2).map(|pair| File::below(self.input.folders(), pair));
+        let files =
+            parts.as_chunks::<2>().0.iter().map(|pair| File::below(self.input.folders(), pair));
         let Some(files) = files.collect::<Option<Vec<_>>>() else { return Ok(()) };
         let Some(first) = files.first() else { return Ok(()) };
         self.operator.with_files(&files, || match self.input {

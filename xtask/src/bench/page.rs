@@ -111,12 +111,12 @@ fn row(cells: impl IntoIterator<Item = String>) -> String {
 
 fn seconds(run: &Value) -> String {
     let digits = |it: f64| usize::from(it < 100.0) + usize::from(it < 1.0);
-    run["seconds"].as_f64().map(|it| format!("{it:.*}", digits(it))).unwrap_or_default()
+    run["seconds"].as_f64().map_or_default(|it| format!("{it:.*}", digits(it)))
 }
 
 fn relative(own: &Value, peer: &Value) -> String {
     let both = own["seconds"].as_f64().zip(peer["seconds"].as_f64());
-    both.map(|(own, peer)| format!("{:.2}", own / peer)).unwrap_or_default()
+    both.map_or_default(|(own, peer)| format!("{:.2}", own / peer))
 }
 
 #[cfg(test)]

@@ -137,7 +137,7 @@ impl Run<'_> {
                 purposes: it.purposes,
                 expires: it.expires.to_string(),
                 missing: due.as_ref().map_or(0, |it| it.1),
-                changes: due.map(|it| it.0.changes).unwrap_or_default(),
+                changes: due.map_or_default(|it| it.0.changes),
             }
         });
         Ok(described.collect())

@@ -138,8 +138,7 @@ impl Frozen {
             return false;
         }
         // The gate refuses a partner whose agreement cannot be read.
-        let sellers =
-            Agreements::of(&self.root).get(partner).map(|it| it.chain).unwrap_or_default();
+        let sellers = Agreements::of(&self.root).get(partner).map_or_default(|it| it.chain);
         let names = sellers.iter().map(|it| Some(it.partner.as_str())).chain([Some(partner), None]);
         names.map(Step::of_freeze).any(|name| self.steps.iter().any(|it| it.of == name))
     }

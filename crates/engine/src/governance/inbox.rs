@@ -83,7 +83,7 @@ impl Run<'_> {
         Ok(Some(format!(
             "{}\n{}{}{}Cost for each person: rho {}, of a monthly cap of {}.",
             self.policy.product(&own.product)?.purpose,
-            days(&plan).map(|it| format!("It covers {it}.\n")).unwrap_or_default(),
+            days(&plan).map_or_default(|it| format!("It covers {it}.\n")),
             replaces.unwrap_or_default(),
             figures(&lines(&plan, None, None)?),
             plan.cost()?.rho,

@@ -183,7 +183,7 @@ pub fn all_lives(history: &History) -> Vec<Life> {
 pub fn own_lives(history: &History, partner: &Partner) -> Vec<Life> {
     let Who::Party(Party { partner: Some(name), .. }) = &partner.who else { return Vec::new() };
     let charges = own_charges(history).remove(name.as_str());
-    charges.map(|it| lives_of_zones(history, it)).unwrap_or_default()
+    charges.map_or_default(|it| lives_of_zones(history, it))
 }
 
 /// The charges of each partner's own releases.
@@ -305,7 +305,7 @@ impl Lives {
 
     fn run(&mut self, entry: &Entry, charge: &Charge) {
         let proposed = self.proposals.iter().position(|it| it.plan == charge.plan_hash);
-        let mut steps = proposed.map(|at| self.proposals.remove(at).steps).unwrap_or_default();
+        let mut steps = proposed.map_or_default(|at| self.proposals.remove(at).steps);
         steps.push(Taken::of(entry, "run", &charge.plan_hash));
         let (product, period) = (charge.subject.name(), charge.period.as_str());
         self.charges.insert(charge.id.clone(), self.runs.len());

@@ -78,7 +78,7 @@ pub fn record_rights(instance: &Instance) -> Result<()> {
 /// What the last restore of this folder did about rights.
 #[must_use]
 pub fn restored_rights(instance: &Instance) -> RestoredRights {
-    Bookmark::read(instance).map(|bookmark| bookmark.last_restore).unwrap_or_default()
+    Bookmark::read(instance).map_or_default(|bookmark| bookmark.last_restore)
 }
 
 /// Every version of an agreement that the record or the folder has, and the number of the ledger's entry from which that is complete.

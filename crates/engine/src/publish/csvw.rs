@@ -9,7 +9,7 @@ const GUARDED: &str = "Texts that a spreadsheet would read as a formula begin wi
 /// The metadata of `data.csv`.
 pub(super) fn metadata(sheet: &Sheet, manifest: &Manifest) -> Value {
     let mark = if manifest.synthetic { " (synthetic people)" } else { "" };
-    let days = manifest.days().map(|it| format!(", {it}")).unwrap_or_default();
+    let days = manifest.days().map_or_default(|it| format!(", {it}"));
     let levels = manifest.level_names();
     let columns: Vec<Value> = sheet.header().iter().map(|name| column(&levels.own(name))).collect();
     json!({
@@ -21,8 +21,8 @@ pub(super) fn metadata(sheet: &Sheet, manifest: &Manifest) -> Value {
             "Every published cell contains {} people or more, with noise. {HIDDEN} is a cell that is not published, \
              {MISSING} a cell without loaded data, {ALL} a dimension that the table does not use. {GUARDED}{}{}",
             manifest.floor,
-            manifest.covers().map(|it| format!(" {it}")).unwrap_or_default(),
-            manifest.caveat().map(|it| format!(" {it}")).unwrap_or_default()
+            manifest.covers().map_or_default(|it| format!(" {it}")),
+            manifest.caveat().map_or_default(|it| format!(" {it}"))
         ),
         "tableSchema": { "columns": columns }
     })

@@ -220,7 +220,7 @@ pub(crate) fn finish(disk: &dyn Disk, path: &Path, recorded: &str) -> Result<()>
     if disk.list(path).is_ok() {
         return Ok(());
     }
-    let id = path.file_name().map(|it| it.to_string_lossy().into_owned()).unwrap_or_default();
+    let id = path.file_name().map_or_default(|it| it.to_string_lossy().into_owned());
     let draft = path.with_file_name(format!("{DRAFT}{id}"));
     if digest(disk, &draft).is_some_and(|it| it == recorded) {
         return show(disk, &draft, path);

@@ -35,7 +35,7 @@ impl<'page> Tables<'page> {
     /// The tables of the family whose rows are grouped by `dimension`.
     pub fn of_rows(self, dimension: Dimension) -> Self {
         let own = self.families.iter().find(|it| it.rows == [dimension]);
-        Self { families: own.map(std::slice::from_ref).unwrap_or_default(), ..self }
+        Self { families: own.map_or_default(std::slice::from_ref), ..self }
     }
 }
 

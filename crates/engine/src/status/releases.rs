@@ -274,7 +274,7 @@ pub fn releases(run: &Run<'_>, loads: &Loads) -> Result<Vec<Release>> {
             let is_over = state.is_settled()
                 || matches!(state, ReleaseState::Held { .. } | ReleaseState::Expired { .. });
             let deadline =
-                Some(kept_until(run.instance, own.product.view, period)?).filter(|_| !is_over);
+                (!is_over).then_some(kept_until(run.instance, own.product.view, period)?);
             let (period, rho) = (period.to_string(), cost.rho.to_string());
             all.push(Release { product: own.product.name, period, rho, deadline, state });
         }

@@ -199,7 +199,7 @@ fn of_doubtful_days(vault: &Vault, journal: &Journal, today: Date) -> Vec<Waitin
     let matters = runs.map(|run| {
         let (LeftOut { class, day, .. }, doubt) = run[0];
         let days = spans(run.iter().map(|(left, _)| left.day)).concat();
-        let later = run[1..].last().map(|(last, _)| format!(", and likewise until {}", last.day)).unwrap_or_default();
+        let later = run[1..].last().map_or_default(|(last, _)| format!(", and likewise until {}", last.day));
         let list: Vec<String> = journal.newest_list.iter().map(|path| format!(" {}", quoted(path))).collect();
         let mend = match doubt {
             Doubt::UnknownCells { .. } => "with the right list of cells: `quorate ingest SOURCE`".to_owned(),

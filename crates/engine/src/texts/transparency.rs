@@ -213,7 +213,7 @@ pub fn transparency(
 fn present_quarter(history: &History) -> String {
     let mut entries = history.entries().iter().rev();
     let newest = entries.find(|it| matches!(it.record, Record::Charge(_) | Record::Receipts(_)));
-    newest.and_then(|it| Quarter::of(&it.at)).map(|it| it.bounds().0).unwrap_or_default()
+    newest.and_then(|it| Quarter::of(&it.at)).map_or_default(|it| it.bounds().0)
 }
 
 /// The projects of the agreements that are in force, by title.

@@ -67,7 +67,7 @@ impl AllPartners {
 
     /// For the parts of each sum, whether they are all.
     pub fn are_whole<'sums>(&self, sums: impl Iterator<Item = &'sums [Estimate]>) -> Vec<bool> {
-        let positions = self.pools.as_deref().map(Pools::positions).unwrap_or_default();
+        let positions = self.pools.as_deref().map_or_default(Pools::positions);
         let places_in = |parts: &[Estimate]| -> usize {
             let position = positions.get(parts[0].labels[self.named].as_str());
             let members: Vec<_> = self

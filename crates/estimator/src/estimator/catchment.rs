@@ -225,8 +225,7 @@ impl<'model> Homes<'model> {
             .pools
             .as_ref()
             .zip(self.positions.get(place))
-            .map(|(pools, place)| members(pools, *place))
-            .unwrap_or_default();
+            .map_or_default(|(pools, place)| members(pools, *place));
         homes.retain(|home| home.state == State::Published);
         let slots = self
             .pools
@@ -304,8 +303,7 @@ impl<'model> Homes<'model> {
             in_value * power,
             (self.chosen.tilt_at_most - in_value) * power,
         );
-        let next_door =
-            self.next_door.as_ref().map(|next_door| next_door.ratios(place)).unwrap_or_default();
+        let next_door = self.next_door.as_ref().map_or_default(|next_door| next_door.ratios(place));
         for (home, nearness) in homes.iter_mut().zip(nearness) {
             let misplaced =
                 self.chosen.misplaced * next_door.get(home.labels[0].as_str()).unwrap_or(&0.0);

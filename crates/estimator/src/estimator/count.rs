@@ -76,9 +76,9 @@ impl<'published> Estimator<'published> {
         }
         let is_of_pairs = is_summed && newest.is_of_pairs();
         let partners = if is_of_pairs { AllPartners::of(self, request, newest)? } else { None };
-        let are_whole = partners
-            .map(|partners| partners.are_whole(groups.iter().map(|(_, parts)| &parts[..])))
-            .unwrap_or_default();
+        let are_whole = partners.map_or_default(|partners| {
+            partners.are_whole(groups.iter().map(|(_, parts)| &parts[..]))
+        });
         let lies_in_pools = is_of_pairs && self.lies_partly_in_pools(request, newest)?;
         // An authority's visitors include those of its people who visit another of its districts. A table by home
         // authority cannot tell them from those who stayed at home.

@@ -79,7 +79,7 @@ impl<'published> Estimator<'published> {
             match (&request.when, self.choose(&of_dates.clone().by(Dimension::Day), None)?.first())
             {
                 (When::Days(days), _) => days.clone(),
-                (_, dated) => dated.map(|layout| measured_days(layout.release)).unwrap_or_default(),
+                (_, dated) => dated.map_or_default(|layout| measured_days(layout.release)),
             };
         let kind_of = |day: &Date| match kind {
             Dimension::DayType => DAY_TYPES[usize::from(self.published.calendar().is_free(*day))],

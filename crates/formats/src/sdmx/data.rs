@@ -26,8 +26,7 @@ fn bytes(tables: &Tables, lists: &Lists<'_>, table: &Table) -> csv::Result<Vec<u
     let keys = table.keys.iter().map(|it| id::name(&it.name));
     let before = ["STRUCTURE", "STRUCTURE_ID", "ACTION"].map(str::to_owned);
     out.write_record(before.into_iter().chain(keys).chain(AFTER.map(str::to_owned)))?;
-    let codes =
-        |column: &str| lists.get(table, column).map(|it| it.codes.as_slice()).unwrap_or_default();
+    let codes = |column: &str| lists.get(table, column).map_or_default(|it| it.codes.as_slice());
     let keys: Vec<_> = table.keys.iter().map(|it| codes(&it.name)).collect();
     let indicators = codes("");
     for (at, cell) in table.cells.iter().enumerate() {

@@ -69,7 +69,7 @@ struct Message<'release> {
 
 impl Message<'_> {
     fn bytes(&self) -> io::Result<Vec<u8>> {
-        let mut xml = Writer::new_with_indent(Vec::new(), b' ', 1);
+        let mut xml = Writer::new_with_indent(Vec::new(), ' ', 1);
         xml.write_event(Event::Decl(BytesDecl::new("1.0", Some("UTF-8"), None)))?;
         let spaces = ["message", "structure", "common"].map(|it| format!("{NAMESPACES}/{it}"));
         let [message, structure, common] = &spaces;

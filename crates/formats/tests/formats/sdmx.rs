@@ -53,16 +53,16 @@ fn every_identifier_is_valid_and_every_code_of_the_data_is_on_its_list() {
             Event::Eof => break,
             Event::Start(it) => {
                 let id = it.try_get_attribute("id").unwrap();
-                let id = id.map(|it| String::from_utf8(it.value.to_vec()).unwrap());
+                let id = id.map(|it| it.value.into_owned());
                 let Some(id) = id else { continue };
                 let plain = |it: char| it.is_ascii_alphanumeric() || "_-@$".contains(it);
                 assert!(id.chars().all(plain), "{id}");
                 match it.name().as_ref() {
-                    b"str:Codelist" => {
+                    "str:Codelist" => {
                         assert!(lists.insert(id.clone()), "{id} is there twice");
                         list = id;
                     }
-                    b"str:Code" => assert!(codes.insert((list.clone(), id))),
+                    "str:Code" => assert!(codes.insert((list.clone(), id))),
                     _ => {}
                 }
             }

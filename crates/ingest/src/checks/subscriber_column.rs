@@ -70,7 +70,7 @@ impl FirstRows {
 fn judge(files: &[&SourceFile], first: &FirstRows) -> Result<()> {
     let Some(file) = files.first().filter(|_| first.ids >= IDS_MIN) else { return Ok(()) };
     let mapping = &file.mapping;
-    let column = mapping.columns.get("subscriber_id").map(|it| together(it)).unwrap_or_default();
+    let column = mapping.columns.get("subscriber_id").map_or_default(|it| together(it));
     let likelier = likelier_column(file, &column)?;
     let heading = match heading_of(&column) {
         Heading::Unknown if likelier.is_some() => Heading::Contradicted,
@@ -91,7 +91,7 @@ fn judge(files: &[&SourceFile], first: &FirstRows) -> Result<()> {
         "the column `{column}` does not identify people: its values {}, so one phone would count as a group",
         suspicion.evidence()
     );
-    let perhaps = likelier.map(|it| format!(", perhaps `{it}`")).unwrap_or_default();
+    let perhaps = likelier.map_or_default(|it| format!(", perhaps `{it}`"));
     Err(Error::input(Code::I33, what)
         .at(format!(
             "{}, [columns] subscriber_id, file {}",

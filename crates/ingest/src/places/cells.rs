@@ -102,7 +102,7 @@ pub struct Cells {
     /// For each deployment, the number of the first that its cell ever had: overruled ones are found by no name.
     origins: Vec<u32>,
     /// The numbers of a cell's deployments, and the days of the first: most events need no other memory than this entry.
-    by_cell: HashMap<SmallVec<[u8; 24]>, (Range<u32>, DaySet)>,
+    by_cell: HashMap<SmallVec<u8, 24>, (Range<u32>, DaySet)>,
     /// Cells that a topology lists without a valid location.
     nowhere: HashMap<Box<str>, Vec<Nowhere>>,
 }
@@ -272,7 +272,7 @@ impl Cells {
     #[must_use]
     pub fn first_deployment(&self, cell: &str) -> FirstDeployment {
         let found = self.by_cell.get(&crate::record::short_key::ShortKey(cell.as_bytes()));
-        found.map(|it| FirstDeployment { number: it.0.start, days: it.1 }).unwrap_or_default()
+        found.map_or_default(|it| FirstDeployment { number: it.0.start, days: it.1 })
     }
 
     /// The number of the deployment of a cell on a day.

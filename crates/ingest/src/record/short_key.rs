@@ -18,9 +18,9 @@ pub fn is_same(one: &[u8], other: &[u8]) -> bool {
 #[derive(Hash)]
 pub struct ShortKey<'text>(pub &'text [u8]);
 
-impl hashbrown::Equivalent<SmallVec<[u8; 24]>> for ShortKey<'_> {
+impl hashbrown::Equivalent<SmallVec<u8, 24>> for ShortKey<'_> {
     #[inline]
-    fn equivalent(&self, key: &SmallVec<[u8; 24]>) -> bool {
+    fn equivalent(&self, key: &SmallVec<u8, 24>) -> bool {
         is_same(self.0, key)
     }
 }

@@ -137,7 +137,7 @@ impl Intake {
         let identities = recent.identify(&ids, pseudonym_of, &self.register);
         let deployment = |&(row, _): &(usize, u64)| {
             let cell = text_of(columns.names, row).filter(|_| file.mapping.class != Class::Web);
-            cell.map(|it| self.cells.first_deployment(without_nought(it))).unwrap_or_default()
+            cell.map_or_default(|it| self.cells.first_deployment(without_nought(it)))
         };
         let deployments: Vec<FirstDeployment> = rows.iter().map(deployment).collect();
         for ((&(row, number), known), first) in rows.iter().zip(&identities).zip(deployments) {
@@ -185,7 +185,7 @@ impl Intake {
                 tally.by_hour[hour] += 1;
                 tally.midnights += u64::from(key.second == 0 || at.rem_euclid(DAY_MS) == 0);
                 if file.mapping.class == Class::Web {
-                    let digits = u32::BITS - lasted(beside).leading_zeros();
+                    let digits = lasted(beside).bit_width();
                     lengths[usize::try_from(digits).unwrap_or_default()] += 1;
                     tally.with_seconds += u64::from(key.second % 60 != 0);
                     continue;

@@ -12,10 +12,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use buoyant_kernel::Snapshot;
 use buoyant_kernel::scan::state::ScanFile;
 use buoyant_kernel::schema::{DataType, MetadataValue, StructField, StructType};
 use buoyant_kernel::table_features::ColumnMappingMode;
-use buoyant_kernel::{DeltaResult, Snapshot};
 use buoyant_kernel_engine::DefaultEngineBuilder;
 use error::Code;
 use object_store::path::Path as Key;
@@ -126,7 +126,7 @@ pub fn root_of(label: &str) -> Option<String> {
 }
 
 /// What the log says of each file that the table has now; paths are still URIs.
-fn active_files(table: &Place, history: &Arc<History>) -> DeltaResult<Vec<Beside>> {
+fn active_files(table: &Place, history: &Arc<History>) -> buoyant_kernel::Result<Vec<Beside>> {
     // The kernel is not told the table's own path: it would take `%3A` in it for a colon.
     let engine = DefaultEngineBuilder::new(table.store()).build();
     let snapshot = Snapshot::builder_for("file:///").build(&engine)?;

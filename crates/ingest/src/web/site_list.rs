@@ -40,7 +40,7 @@ pub fn of(mapping: &Mapping, built_in: &SiteList, additions: &Additions) -> Resu
         site.sensitive |= is_sensitive(built_in, &site.domain);
     }
     if let Some(file) = &mapping.visits.brands {
-        let matching = mapping.sites.as_ref().map(|it| it.matching).unwrap_or_default();
+        let matching = mapping.sites.as_ref().map_or_default(|it| it.matching);
         own::add_brands(
             &mut list,
             &Table::read(&mapping.file(file), &["site", "brand"])?,

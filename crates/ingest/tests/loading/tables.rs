@@ -109,7 +109,7 @@ fn workbooks_give_the_vault_that_csv_gives() {
     world.ingest().unwrap();
     let report = twin.ingest().unwrap();
     assert_eq!((report.rows["population"].kept, report.rows["events"].kept), (1, 1));
-    assert!(twin.vault_files() == world.vault_files());
+    assert_eq!(twin.vault_files(), world.vault_files());
 }
 
 #[test]

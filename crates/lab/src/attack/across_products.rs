@@ -230,7 +230,7 @@ fn people([home, site, way]: Person, count: u32) -> People {
 fn rows([home, site, way]: Person) -> Vec<Vec<(&'static str, String)>> {
     let (site, (places, (hour, daypart))) = (records::sites()[site], trip(way));
     let category = SiteList::built_in().sites.iter().find(|it| it.domain == site);
-    let category = category.map(|it| it.category.clone()).unwrap_or_default();
+    let category = category.map_or_default(|it| it.category.clone());
     let lad = |at: usize| records::lad(&records::place(places[at]));
     // The first stay begins at midnight, and the second ends there.
     let is_long = [hour >= 8, hour < 15];

@@ -79,7 +79,7 @@ fn on_program(program: &Path) -> Result<Game, LabError> {
     let world = format!("{AGES} age bands of {all} people, of whom all but {few} visit the site");
     let mut game = Game::new(QUESTION, world, Measure::Share, 2 * AGES).on(Layer::Engine);
     let sensitive = SiteList::built_in().sites.iter().find(|it| it.sensitive);
-    let sensitive = sensitive.map(|it| it.domain.as_str()).unwrap_or_default();
+    let sensitive = sensitive.map_or_default(|it| it.domain.as_str());
     let (usual, half) = (records::sites()[0], records::sites()[1]);
     let group = |home| {
         [

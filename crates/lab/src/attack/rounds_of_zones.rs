@@ -117,7 +117,7 @@ fn mean(figures: &[f64]) -> Option<f64> {
 /// Gives each member its agreement and its zones, and everybody one zone.
 fn draw_zones(trial: &Trial, places: &[Point]) -> Result<(), LabError> {
     let (common, others) = places.split_at(COMMON_ZONES);
-    for (number, of_member) in others.chunks_exact(OTHER_ZONES).enumerate() {
+    for (number, of_member) in others.as_chunks::<OTHER_ZONES>().0.iter().enumerate() {
         let member = format!("member{number}");
         trial.instance.write(&format!("agreements/{member}.toml"), AGREEMENT)?;
         let named = common.iter().chain(of_member).enumerate();

@@ -47,7 +47,9 @@ fn play(lab: &mut Lab<'_>) -> Result<Vec<Game>, LabError> {
         let bound = sheets[0].guarantee().auc();
         game.share(&source.name(), told_apart(&moved), Wanted::AtMost(bound));
         if same.is_empty() {
-            same.extend(sheets.chunks_exact(2).flat_map(|it| differences(&it[0].own, &it[1].own)));
+            same.extend(
+                sheets.as_chunks::<2>().0.iter().flat_map(|it| differences(&it[0].own, &it[1].own)),
+            );
         }
     }
     game.share("two releases of the same town", told_apart(&same), Wanted::Chance(0.5));

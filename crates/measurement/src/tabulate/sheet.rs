@@ -101,7 +101,7 @@ fn laid_out(released: &Released, lists_hidden: bool) -> Sheet {
                     .collect(),
                 quantiles: ranked.and_then(|it| quantiles(table, it, cell)).unwrap_or_default(),
                 // Answers have no shares: the analyst computes them.
-                shares: shown.filter(|_| !question).map(&shares).unwrap_or_default(),
+                shares: shown.filter(|_| !question).map_or_default(&shares),
                 bias: shown.and_then(|it| table.figure(it)).map_or(0, bias),
             });
         }

@@ -72,7 +72,7 @@ fn report(name: &str, people: Option<Estimate>) -> Report {
         source: Some((name.into(), vec!["data.csv"])),
         movement: vec![movement(name, people)],
         explorer: Explorer::default(),
-        audience: people.map(|it| pictures(name, it)).unwrap_or_default(),
+        audience: people.map_or_default(|it| pictures(name, it)),
         synthetic: true,
         generated_by: name.into(),
         instance: name.into(),

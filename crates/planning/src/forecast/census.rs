@@ -69,7 +69,7 @@ impl<'land> Expected<'land> {
                 |all: Vec<usize>| all.iter().map(|it| people * sectors[*it] / whole.max(1.0)).sum();
             zones.insert(level, geography.members(level).into_iter().map(of).collect());
         }
-        let told = census.map(Population::shares).unwrap_or_default();
+        let told = census.map_or_default(Population::shares);
         let of_all = |gender, band| {
             if told.is_empty() {
                 Pyramid::built_in().adult_share(gender, band)

@@ -528,7 +528,7 @@ impl Quality {
             cells_rho: with_rows(nano - 3 * part - of_visits),
             coverage_rho: with_rows(part),
             frame_rho: Some(rho(if has_rows { part } else { nano - part })),
-            visibility_rho: Some(rho(of_visits)).filter(|_| of_visits > 0),
+            visibility_rho: (of_visits > 0).then(|| rho(of_visits)),
             weighed_by: None,
             bias_at_most: BiasAtMost::default(),
         }

@@ -309,7 +309,7 @@ mod tests {
     #[test]
     fn bands_stand_beside_the_total_of_their_district_in_one_family() {
         use Dimension::{Dwell, HomeDistance, PresentIn, PresentLad, Segment, VisitFrequency};
-        let what = |families: &[Family]| untied(families).map(|it| it.what).unwrap_or_default();
+        let what = |families: &[Family]| untied(families).map_or_default(|it| it.what);
         let parts = [(true, &[Segment][..]), (true, &[HomeDistance]), (true, &[Area])];
         let shared = family(&[PresentIn], &[&parts[..], &[(true, &[]), (false, &[])]].concat());
         let dwell = family(&[PresentIn, Dwell], &[(true, &[])]);

@@ -129,7 +129,7 @@ fn event_venues(files: &[PolicyText]) -> Vec<EventVenue> {
         event_venues: Vec<EventVenue>,
     }
     let listing = files.first().and_then(|main| toml::from_str::<Listing>(&main.text).ok());
-    listing.map(|it| it.event_venues).unwrap_or_default()
+    listing.map_or_default(|it| it.event_venues)
 }
 
 /// The subfolder of the policy folder that keeps earlier policies and agreements.

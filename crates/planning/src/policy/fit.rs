@@ -128,7 +128,7 @@ impl Policy {
                 .remedy("add targets for more tables, so that their rho can be lowered")
         })?;
         let fitted = share(level).into_iter().zip(&needs).map(|((wish, nano), need)| {
-            let before = self.table(wish).map(|it| it.rho).unwrap_or_default();
+            let before = self.table(wish).map_or_default(|it| it.rho);
             let (needed, line) = (need.map(rho), line(wish, nano)?);
             Ok(Fitted { wish: wish.clone(), before, needed, rho: rho(nano), line })
         });

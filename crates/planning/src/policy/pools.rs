@@ -88,7 +88,7 @@ pub(super) fn pooled(
         let places = plan.codes.list(far).labels().iter().enumerate().map(|(at, code)| {
             let district =
                 land.position(Level::District, code).and_then(|at| land.districts.get(at));
-            let (lat, lon) = district.map(|it| (it.lat, it.lon)).unwrap_or_default();
+            let (lat, lon) = district.map_or_default(|it| (it.lat, it.lon));
             let mut place = PlacePools::at(code, lat, lon);
             if listed.contains(code) {
                 (place.singles, place.pools) = (vec![at], vec![Pool::default()]);

@@ -291,9 +291,7 @@ impl Panel {
         }
         let decimals = usize::from(cell.decimals);
         let number = |it: Option<f64>| {
-            it.filter(|_| cell.value.is_some())
-                .map(|it| format!("{it:.decimals$}"))
-                .unwrap_or_default()
+            it.filter(|_| cell.value.is_some()).map_or_default(|it| format!("{it:.decimals$}"))
         };
         let (least, most) = cell.ends();
         let measure = match self.measure {
@@ -337,7 +335,7 @@ impl Panel {
             line.extend(numbers.map(|(column, key)| {
                 (
                     column.to_owned(),
-                    change[key].as_f64().map(|number| number.to_string()).unwrap_or_default(),
+                    change[key].as_f64().map_or_default(|number| number.to_string()),
                 )
             }));
             let verdict =

@@ -10,7 +10,7 @@ pub async fn show() -> Page {
         members(methods).map(move |(method, it)| operation(method, path, it))
     });
     let schemas = members(&description["components"]["schemas"]).map(|(name, it)| {
-        let required = it["required"].as_array().map(Vec::as_slice).unwrap_or_default();
+        let required = it["required"].as_array().map_or_default(Vec::as_slice);
         let fields = members(&it["properties"]).map(|(name, field)| {
             let is_required = required.iter().any(|it| it == name);
             json!({ "name": name, "type": kind(field), "is_required": is_required, "about": field["description"] })

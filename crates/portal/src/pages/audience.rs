@@ -62,8 +62,7 @@ impl Row {
     fn of(page_request: &PageRequest, code: &str) -> Self {
         let list = &page_request.portal.service.run().policy.sites;
         let site = list.site_of(code).and_then(|it| list.site(it)).filter(|it| it.domain == code);
-        let (name, category) =
-            site.map(|it| (it.label.clone(), it.category.clone())).unwrap_or_default();
+        let (name, category) = site.map_or_default(|it| (it.label.clone(), it.category.clone()));
         Self { code: code.to_owned(), name, category, ..Self::default() }
     }
 }

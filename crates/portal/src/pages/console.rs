@@ -36,7 +36,7 @@ pub fn asker(page_request: &PageRequest) -> Answer<Asker> {
 pub fn purposes(page_request: &PageRequest) -> Vec<String> {
     let agreement =
         page_request.login.as_ref().and_then(|it| page_request.portal.service.agreement(&it.user));
-    agreement.map(|it| it.purposes).unwrap_or_default()
+    agreement.map_or_default(|it| it.purposes)
 }
 
 /// The editor; a statement in the address is filled in and never run. It offers estimates, and not measurements.

@@ -78,7 +78,7 @@ pub async fn request(Extension(page_request): RequestExtension) -> Answer<Respon
         // Hours that cannot be read are refused with those that are too few.
         let hours =
             page_request.field("from").parse().ok().zip(page_request.field("to").parse().ok());
-        request.hours = hours.map(|(from, to)| from..to).unwrap_or_default();
+        request.hours = hours.map_or_default(|(from, to)| from..to);
         request.day = day("day")?;
         request.ordinary_day = match page_request.field("ordinary_day") {
             "" => {

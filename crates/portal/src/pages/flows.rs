@@ -298,10 +298,8 @@ impl Offer<'_> {
         } else {
             Map::of_partners(&partners, pools)
         };
-        map.lines = mapped
-            .map(context, PoolMembers::default())
-            .map(|arrows| arrows.lines)
-            .unwrap_or_default();
+        map.lines =
+            mapped.map(context, PoolMembers::default()).map_or_default(|arrows| arrows.lines);
         map.chosen = focus.into_iter().map(str::to_owned).collect();
         let kept = ["time", "month"].map(|field| (field, context.page_request.field(field)));
         let link = address(

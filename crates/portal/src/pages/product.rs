@@ -158,7 +158,7 @@ fn cut(
     let query = || own.into_iter().chain(fixed.iter().map(|it| (it.0.name(), it.1)));
     let time = query().filter(|it| ["month", "hour", "day_type"].contains(&it.0));
     let link = address("/place", time.chain([("code", "")]));
-    let link = Some(link).filter(|_| level == Some(Level::District));
+    let link = (level == Some(Level::District)).then_some(link);
     shown["map"] = map.map(|it| it.leading_to(link.clone()).shown(gazetteer)).into();
     shown["about"] = json!({
         "table": table.name, "keys": table.keys, "measures": measures, "page": page, "pages": pages,

@@ -14,7 +14,7 @@ use std::time::{Duration, Instant};
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use error::{Code, Error, Result};
-use jsonwebtoken::jwk::Jwk;
+use jsonwebtoken::jwk::{AlgorithmParameters, Jwk};
 use jsonwebtoken::{Algorithm, DecodingKey, Validation};
 use reqwest::{Client, RequestBuilder, Url};
 use serde::Deserialize;
@@ -41,6 +41,9 @@ const EXCHANGES: usize = 4;
 /// Signatures with public keys only: with a shared secret, the provider's published key would forge tokens.
 const ALGORITHMS: [Algorithm; 4] =
     [Algorithm::RS256, Algorithm::PS256, Algorithm::ES256, Algorithm::EdDSA];
+
+/// The shortest RSA key that may sign a token (RFC 7518 §3.3).
+const RSA_BITS_LEAST: usize = 2048;
 
 /// An identity provider.
 pub struct Provider {
@@ -268,6 +271,9 @@ fn verified(token: &str, keys: Keys, settings: &Settings, nonce: &str) -> Result
     let keys = keys.keys.into_iter().filter_map(|it| serde_json::from_value::<Jwk>(it).ok());
     let mut keys = keys.filter(|it| header.kid.is_none() || it.common.key_id == header.kid);
     let key = keys.next().ok_or_else(|| failed("it does not publish the key of its token"))?;
+    if is_weak(&key) {
+        return Err(failed(format!("its RSA key has fewer than {RSA_BITS_LEAST} bits")));
+    }
     let key = DecodingKey::from_jwk(&key).map_err(failed)?;
     let claims = jsonwebtoken::decode::<Claims>(token, &key, &rules).map_err(failed)?.claims;
     if claims.nonce.as_deref() != Some(nonce)
@@ -276,6 +282,13 @@ fn verified(token: &str, keys: Keys, settings: &Settings, nonce: &str) -> Result
         return Err(failed("its token belongs to another sign-in"));
     }
     Ok(claims)
+}
+
+/// Whether this is an RSA key that is too short. The library would accept it.
+fn is_weak(key: &Jwk) -> bool {
+    let AlgorithmParameters::RSA(rsa) = &key.algorithm else { return false };
+    let modulus = BASE64_URL_SAFE_NO_PAD.decode(&rsa.n).unwrap_or_default();
+    modulus.iter().skip_while(|byte| **byte == 0).count() * 8 < RSA_BITS_LEAST
 }
 
 fn endpoint(address: &str) -> Result<Url> {
@@ -300,7 +313,7 @@ async fn answer<T: DeserializeOwned>(request: RequestBuilder) -> Result<T> {
     }
     let said =
         serde_json::from_slice(&body).map(|it: Refused| reason(&it.error, &it.error_description));
-    let said = said.map(|it| format!(": {it}")).unwrap_or_default();
+    let said = said.map_or_default(|it| format!(": {it}"));
     Err(failed(format!("{} answered {}{said}", response.url(), response.status())))
 }
 
@@ -350,7 +363,7 @@ mod tests {
         let [right, wrong] = [&own, &other].map(|it| EncodingKey::from_ed_der(&it.serialize_der()));
         assert_eq!(check((Algorithm::EdDSA, &right), json!({})).unwrap(), "ada@example.org");
         assert_eq!(check((Algorithm::EdDSA, &wrong), json!({})), None);
-        let published = EncodingKey::from_secret(own.public_key_raw());
+        let published = EncodingKey::from_secret(own.public_key_raw()).unwrap();
         assert_eq!(check((Algorithm::HS256, &published), json!({})), None);
         for change in [
             json!({ "iss": "https://other.example.org" }),
@@ -363,6 +376,19 @@ mod tests {
             json!({ "email_verified": false }),
         ] {
             assert_eq!(check((Algorithm::EdDSA, &right), change.clone()), None, "{change}");
+        }
+    }
+
+    #[test]
+    fn a_short_rsa_key_is_refused_however_it_is_padded() {
+        let header = BASE64_URL_SAFE_NO_PAD.encode(r#"{"alg":"RS256"}"#);
+        for (zeros, bytes, is_short) in [(0, 128, true), (128, 128, true), (0, 256, false)] {
+            let modulus =
+                BASE64_URL_SAFE_NO_PAD.encode([vec![0; zeros], vec![255; bytes]].concat());
+            let keys = Keys { keys: vec![json!({ "kty": "RSA", "n": modulus, "e": "AQAB" })] };
+            let settings = toml::from_str(SETTINGS).unwrap();
+            let error = verified(&format!("{header}.e30.AA"), keys, &settings, "").err().unwrap();
+            assert_eq!(error.to_string().contains("fewer than 2048 bits"), is_short, "{error}");
         }
     }
 

@@ -261,7 +261,7 @@ fn cells_of(class: NormClass) -> f64 {
 /// Σk⁻² / (Σk⁻¹)² over k = 1 to C, nearly.
 pub(super) fn share_of_a_cell(cells: f64) -> f64 {
     const SQUARES: f64 = std::f64::consts::PI * std::f64::consts::PI / 6.0;
-    let harmonic = cells.max(1.0).ln() + 0.577_216;
+    let harmonic = cells.max(1.0).ln() + std::f64::consts::EULER_GAMMA;
     (SQUARES / (harmonic * harmonic)).min(1.0)
 }
 

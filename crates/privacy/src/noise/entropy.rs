@@ -4,7 +4,7 @@
 //! tests: a release build has no path to it (ARCHITECTURE.md, invariant 6).
 
 use rand_chacha::ChaCha20Rng;
-use rand_core::{RngCore, SeedableRng, TryRngCore};
+use rand_core::{Rng, SeedableRng};
 
 /// The system gave no randomness.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -48,7 +48,7 @@ impl SystemEntropy {
     /// [`EntropyFailed`] when the operating system gives no seed.
     pub fn new() -> Result<Self, EntropyFailed> {
         let mut seed = [0; 32];
-        let filled = rand_core::OsRng.try_fill_bytes(&mut seed);
+        let filled = getrandom::fill(&mut seed);
         filled.map_err(|cause| EntropyFailed(cause.to_string()))?;
         Ok(Self(ChaCha20Rng::from_seed(seed)))
     }

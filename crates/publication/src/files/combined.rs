@@ -245,8 +245,7 @@ impl PublishedParts {
 
     /// The mean of these parts and of some hidden ones; `of_people` are the parts in which the cell's people are published.
     fn mean(self, of_people: Self, hidden: u32, table: Option<&MeasuredPart>) -> Ratio {
-        let (threshold, most) =
-            table.map(|it| (it.threshold, it.hidden_at_most)).unwrap_or_default();
+        let (threshold, most) = table.map_or_default(|it| (it.threshold, it.hidden_at_most));
         let (usual, each) = (self.people / f64::from(self.count), self.value / self.people);
         // A sum can be hidden beside published people, who then tell its size.
         let with_people = of_people.count.saturating_sub(self.count).min(hidden);
@@ -284,7 +283,6 @@ mod tests {
     }
 
     #[test]
-    #[expect(clippy::float_cmp, reason = "whole numbers")]
     fn noise_averages_out_clipping_does_not_and_hidden_days_halve_no_week() {
         assert_eq!(mean(3, 1_090.0, 0), [1_000.0, 948.0, 1_052.0]);
         assert_eq!(mean(3, 1_290.0, 0), [1_000.0, 948.0, 1_252.0]);

@@ -117,7 +117,7 @@ impl Allowance {
             (View::Stay, None) if has_any(&[D::PresentIn]) => VISITORS_OF_DISTRICTS,
             _ => VISITORS,
         };
-        (below, Some(above).filter(|_| !self.is_lower_bound(measure, bin)))
+        (below, (!self.is_lower_bound(measure, bin)).then_some(above))
     }
 }
 

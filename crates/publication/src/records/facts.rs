@@ -242,7 +242,7 @@ impl Manifest {
         match fact {
             Fact::Corrections(version) => put(entries, CORRECTIONS, &version),
             Fact::DaysSeen(date, DaysSeen { people, weights }) => {
-                let weights = weights.map(|days| format!(" {days}")).unwrap_or_default();
+                let weights = weights.map_or_default(|days| format!(" {days}"));
                 put(entries, &format!("{DAYS_SEEN}{date}"), &format!("{people}{weights}"));
             }
             Fact::ErrorModel(model) => put(entries, ERROR_MODEL, &serde_json::json!(model)),

@@ -353,7 +353,7 @@ fn two_views(
 /// Whether a condition reads more of `day` than its day of the week.
 pub fn names_days(condition: &Public) -> bool {
     let is_weekday = |name: &str, part: &Expr| {
-        let part = part.as_literal().map(|it| it.to_string().to_lowercase()).unwrap_or_default();
+        let part = part.as_literal().map_or_default(|it| it.to_string().to_lowercase());
         let (of_part, of_text) = WEEKDAY.split_at(2);
         name == "date_part" && of_part.contains(&part.as_str())
             || name == "to_char" && of_text.contains(&part.trim_start_matches("fm"))

@@ -246,7 +246,7 @@ impl Reader<'_> {
     fn expected(&self, dimension: Dimension) -> String {
         let bins = self.asking.lists.bins(dimension).all;
         let example = bins.into_iter().map(|it| it.1).find(|it| *it != Value::Unknown);
-        let example = example.map(|it| format!(", e.g. {it}")).unwrap_or_default();
+        let example = example.map_or_default(|it| format!(", e.g. {it}"));
         match dimension {
             Dimension::Day => format!("whole days{example}"),
             Dimension::Hour => "whole hours, 0 to 23".to_owned(),

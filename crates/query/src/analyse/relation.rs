@@ -334,7 +334,7 @@ impl Relation {
         let multiplies =
             !matches!(kind, Kind::List(..) | Kind::View(View::Subscriber | View::Routine));
         let at = self.add(kind, multiplies);
-        let levels = view(&scan.source).map(|it| it.levels).unwrap_or_default();
+        let levels = view(&scan.source).map_or_default(|it| it.levels);
         Ok(scan
             .projected_schema
             .fields()

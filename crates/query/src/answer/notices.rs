@@ -82,8 +82,7 @@ impl Notices {
         } else {
             "customers, not the population,"
         };
-        let threshold =
-            self.threshold.map(|it| format!(" (threshold {it} people)")).unwrap_or_default();
+        let threshold = self.threshold.map_or_default(|it| format!(" (threshold {it} people)"));
         let counts = format!("counts {whom} in {}", Vec::from_iter(self.months).join(" and "));
         let first: Vec<String> =
             [head(&all) + &threshold, counts].into_iter().chain(self.budget).collect();

@@ -39,7 +39,7 @@ pub fn decide(
     within: Within,
 ) -> Result<Decision> {
     let (label, grouping) =
-        by.map(|column| (format!("{column} AS label,"), "GROUP BY 1")).unwrap_or_default();
+        by.map_or_default(|column| (format!("{column} AS label,"), "GROUP BY 1"));
     let filter = if conditions.is_empty() {
         String::new()
     } else {

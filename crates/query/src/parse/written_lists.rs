@@ -209,7 +209,7 @@ fn text(value: &Expr) -> Option<String> {
         Expr::Value(written) => written.clone().into_string(),
         Expr::TypedString(written) => written.value.clone().into_string(),
         Expr::Interval(interval) => {
-            let unit = interval.leading_field.as_ref().map(ToString::to_string).unwrap_or_default();
+            let unit = interval.leading_field.as_ref().map_or_default(ToString::to_string);
             Some(format!("{} {unit}", text(&interval.value)?))
         }
         _ => None,

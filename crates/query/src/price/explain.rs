@@ -64,10 +64,7 @@ impl Offer {
             [self.within.people().into(), self.least, questions(left, self.cost)].map(thousands);
         let shown = self.shown.map_or("unknown".to_owned(), |it| format!("{:.0} %", 100.0 * it));
         line([&format!("± {people}"), &least, &shown, &self.cost.rho.to_string(), &more])
-            + &self
-                .half_width
-                .map(|it| format!(" {:>14}", format!("± {it:.0}")))
-                .unwrap_or_default()
+            + &self.half_width.map_or_default(|it| format!(" {:>14}", format!("± {it:.0}")))
     }
 }
 

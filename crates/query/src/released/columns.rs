@@ -129,7 +129,7 @@ pub(super) fn of_population(measures: &[Measure]) -> impl Iterator<Item = Field>
 
 /// What the newest release calls the levels of places.
 pub(super) fn level_names(parts: &[Part]) -> Levels {
-    parts.last().map(|it| it.files.manifest.level_names()).unwrap_or_default()
+    parts.last().map_or_default(|it| it.files.manifest.level_names())
 }
 
 fn text(name: impl Into<String>) -> Field {

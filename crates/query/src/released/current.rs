@@ -124,7 +124,7 @@ impl Current {
     pub fn described(&self) -> Result<Described> {
         let newest = self.manifests.last();
         let month = newest.map_or("", |it| &it.period);
-        let levels = newest.map(Manifest::level_names).unwrap_or_default();
+        let levels = newest.map_or_default(Manifest::level_names);
         let mut fields = vec![Field::new("period", DataType::Utf8, true)];
         if let Some(table) = self.tables(month)?.first() {
             fields.extend(

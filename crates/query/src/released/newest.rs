@@ -89,7 +89,7 @@ impl ReadableRelease for Part {
             );
             Ok(())
         });
-        scanned.map(|()| figures).unwrap_or_default()
+        scanned.map_or_default(|()| figures)
     }
 
     fn publication(&self) -> Result<Option<Publication>> {

@@ -236,7 +236,7 @@ impl Lists {
             Some(level) => level,
             None if dimension == Dimension::Day => {
                 let first = self.held.last().map(|it| Value::Day(it.first_day()));
-                let example = first.map(|it| format!(", e.g. {it}")).unwrap_or_default();
+                let example = first.map_or_default(|it| format!(", e.g. {it}"));
                 return format!("{}{example}", column.summary);
             }
             None if column.summary.ends_with(':') => {

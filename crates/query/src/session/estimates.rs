@@ -51,8 +51,7 @@ impl QuerySession<'_> {
         self.run.allow(&self.partner, &Use::default())?;
         let (request, released) = (MapRequest::of(fields)?, &self.planner.released);
         let measure = request.table.map(|table| table.measure);
-        let products =
-            measure.map(|it| released.products_behind(&Request::new(it))).unwrap_or_default();
+        let products = measure.map_or_default(|it| released.products_behind(&Request::new(it)));
         self.run.allow(&self.partner, &Use { products: &products, ..Use::default() })?;
         let mut map = released.map(&request, &self.context.lists)?;
         map["notices"] = released.notices_behind(measure).into();

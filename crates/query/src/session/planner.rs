@@ -501,7 +501,7 @@ impl<'run> Planner<'run> {
             is_by_day: false.into(),
             period: self.period,
             agreed: self.agreed,
-            now: self.clock.map(|(clock, zone)| zone.to_datetime(clock.now())).unwrap_or_default(),
+            now: self.clock.map_or_default(|(clock, zone)| zone.to_datetime(clock.now())),
             zone: self.clock.map(|(_, zone)| zone),
             within: self.within.or(self.policy.questions.within),
             is_open: false,
@@ -597,7 +597,7 @@ impl<'run> Planner<'run> {
         let schemas = catalog.schema_names().into_iter();
         let mut names: Vec<String> = schemas
             .flat_map(|schema| {
-                let tables = catalog.schema(&schema).map(|it| it.table_names()).unwrap_or_default();
+                let tables = catalog.schema(&schema).map_or_default(|it| it.table_names());
                 let own = schema == default.default_schema;
                 tables.into_iter().map(move |it| if own { it } else { format!("{schema}.{it}") })
             })

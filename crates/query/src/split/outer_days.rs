@@ -147,7 +147,7 @@ impl<'sql> Statement<'sql> {
     }
 
     fn columns(&self, select: &Range<usize>) -> Vec<Range<usize>> {
-        self.clause(select, "SELECT").map(|list| self.text.items(list)).unwrap_or_default()
+        self.clause(select, "SELECT").map_or_default(|list| self.text.items(list))
     }
 
     /// Whether a column is made of days, and is no number of people.

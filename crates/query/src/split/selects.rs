@@ -134,7 +134,7 @@ impl Text<'_> {
     /// Each table of the statement's WITH, from its name on.
     pub(super) fn tables_of_with(&self) -> Vec<Range<usize>> {
         let body = self.clauses(&(0..self.all.len())).find(|at| self.word(*at) == "SELECT");
-        body.filter(|_| self.word(0) == "WITH").map(|it| self.items(1..it)).unwrap_or_default()
+        body.filter(|_| self.word(0) == "WITH").map_or_default(|it| self.items(1..it))
     }
 
     /// The tables of the WITH that hold constants or facts of the calendar, and that are named between themselves and the end of a SELECT.

@@ -127,7 +127,7 @@ fn a_cube_is_used_for_quantiles_only_where_it_has_them_and_each_group_is_one_cel
     let both = |aggregate: &str| format!("SELECT {aggregate} {from} WHERE gender IN ('F', 'M')");
     assert!(found(&both("SUM(n)"), &ranked));
     assert!(!found(&both("MEDIAN(minutes)"), &ranked));
-    assert!(ranked.sheet.keys == [Dimension::Gender]);
+    assert_eq!(ranked.sheet.keys, [Dimension::Gender]);
 }
 
 /// With so few people, no heavy contributor can be detected: one person could dominate a sum.

@@ -37,7 +37,7 @@ impl Question {
         let filters = self.filters.iter().map(|(column, value)| format!("v.{column} = '{value}'"));
         let conditions: Vec<String> = filters.chain([FURTHER[self.further].to_owned()]).collect();
         let rows = if self.has_rows && view != "stay_site" { ", COUNT(*)" } else { "" };
-        let by = self.by.map(|it| format!(" GROUP BY {it}")).unwrap_or_default();
+        let by = self.by.map_or_default(|it| format!(" GROUP BY {it}"));
         format!(
             "SELECT COUNT(DISTINCT subscriber_id){rows} FROM {view} v WHERE {}{by}",
             conditions.join(" AND ")

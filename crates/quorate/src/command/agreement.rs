@@ -114,7 +114,7 @@ fn described((of, outlook): &(Checked, Outlook)) -> Value {
 }
 
 fn asks_about(checked: &Checked) -> BTreeSet<DataKind> {
-    checked.agreement.as_ref().map(access::Agreement::asks_about).unwrap_or_default()
+    checked.agreement.as_ref().map_or_default(access::Agreement::asks_about)
 }
 
 fn text(all: &[(Checked, Outlook)]) -> String {

@@ -76,7 +76,7 @@ impl fmt::Display for Decided {
         let holidays = self.holidays_of.as_ref().zip(self.holidays_until);
         line(
             "holidays_of",
-            &holidays.map(|(place, year)| format!("{place}, until {year}")).unwrap_or_default(),
+            &holidays.map_or_default(|(place, year)| format!("{place}, until {year}")),
         )?;
         let elsewhere = match self.other_timezones[..] {
             [] => String::new(),

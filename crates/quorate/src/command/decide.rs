@@ -72,7 +72,7 @@ impl Propose {
             format!(
                 "{id}: proposed{}; nobody was counted, nothing was charged\n{}  cost rho {}, delta {}\nnext: quorate \
                  release approve {id} --by OFFICER --reason TEXT",
-                days.map(|it| format!(" for {it}")).unwrap_or_default(),
+                days.map_or_default(|it| format!(" for {it}")),
                 figures(&lines),
                 cost.rho,
                 cost.delta

@@ -66,7 +66,7 @@ impl Fit {
 
 fn table(fitted: &[Fitted]) -> String {
     let both = |half: Option<f64>, share: Option<f64>| {
-        let mut text = half.map(|it| format!("± {it:.0}")).unwrap_or_default();
+        let mut text = half.map_or_default(|it| format!("± {it:.0}"));
         if let Some(share) = share {
             let _ = write!(text, " {:.0} %", 100.0 * share);
         }

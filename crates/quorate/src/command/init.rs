@@ -63,7 +63,7 @@ impl Preset {
 /// What a policy buys and costs.
 fn buys(policy: &Policy) -> String {
     let delta = policy::at(policy.caps);
-    let epsilon = conversion::epsilon(policy.caps, delta).map(bound).unwrap_or_default();
+    let epsilon = conversion::epsilon(policy.caps, delta).map_or_default(bound);
     format!(
         "a month costs each person at most rho {} (epsilon {epsilon} at delta {delta:.1e}); it pays for {} products, and for \
          questions: {}",

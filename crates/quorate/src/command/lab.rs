@@ -170,7 +170,7 @@ fn status(instance: &Instance, output: &Output) -> Result<()> {
     let Current { found, problem } = current(instance, &Policy::read(instance)?)?;
     let (None, Some(Found { folder, evidence, .. })) = (&problem, &found) else {
         let place = found.map_or_else(|| instance.evidence_dir(), |it| it.folder);
-        return Err(Error::check(Code::P30, problem.map(|it| it.to_string()).unwrap_or_default())
+        return Err(Error::check(Code::P30, problem.map_or_default(|it| it.to_string()))
             .at(place.display())
             .remedy("`quorate lab evidence` makes new evidence"));
     };

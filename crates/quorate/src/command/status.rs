@@ -50,7 +50,7 @@ fn describe(status: &Status, endings: &[Ending], zone: &TimeZone) -> String {
         waiting(status) + &announce(endings)
     );
     let run = status.last_run.map(|it| {
-        let end = it.finished.map(|it| format!(", finished {}", time(it))).unwrap_or_default();
+        let end = it.finished.map_or_default(|it| format!(", finished {}", time(it)));
         format!("{}; started {}{end}", it.state.name(), time(it.started))
     });
     text += &section("last run", run, "never");

@@ -79,7 +79,7 @@ impl Token {
                 let mut value = described(&issued.token);
                 value["token"] = issued.text.as_str().into();
                 output.result(&value, || {
-                    format!("{} until {}\n{}", issued.token.id, issued.token.expires, &*issued.text)
+                    format!("{} until {}\n{}", issued.token.id, issued.token.expires, *issued.text)
                 })
             }
             Self::Revoke { id } => {

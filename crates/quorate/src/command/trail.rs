@@ -44,8 +44,7 @@ fn listed(events: &[TrailLine]) -> String {
         let happened = it.happened.replace('_', " ");
         let (at, user) = (it.at.strftime("%Y-%m-%d %H:%M:%S"), it.user.as_deref().unwrap_or("-"));
         let from = it.from.map_or_else(|| "-".to_owned(), |it| it.to_string());
-        let more =
-            it.more.map(|it| format!("{it} more times in the same minute")).unwrap_or_default();
+        let more = it.more.map_or_default(|it| format!("{it} more times in the same minute"));
         let what = it.what.as_deref().unwrap_or_default();
         table.row([
             &at.to_string(),

@@ -41,7 +41,7 @@ fn section(command: &Command, level: &str) -> String {
     let mut text = format!("\n{level} {name}\n\n{}.\n", about.trim_end_matches('.'));
     // A command that only holds others leaves usage and examples to them.
     if !command.is_subcommand_required_set() {
-        let after = command.get_after_help().map(|it| format!("\n\n{it}")).unwrap_or_default();
+        let after = command.get_after_help().map_or_default(|it| format!("\n\n{it}"));
         writeln!(text, "\n```text\n{}{after}\n```", command.clone().render_usage()).unwrap();
     }
     let is_own = |it: &&Arg| {
@@ -61,7 +61,7 @@ fn row(argument: &Arg) -> String {
     let mut sentences: Vec<String> = help.iter().map(ToString::to_string).collect();
     if argument.get_action().takes_values() {
         sentences.extend(argument.get_possible_values().iter().map(|value| {
-            let help = value.get_help().map(|it| format!(": {it}")).unwrap_or_default();
+            let help = value.get_help().map_or_default(|it| format!(": {it}"));
             format!("`{}`{help}", value.get_name())
         }));
         let defaults = argument.get_default_values().iter().map(|it| it.to_string_lossy());

@@ -67,7 +67,7 @@ impl Night<'_> {
                 });
             }
         }
-        let lists = list.map(|it| it.files).unwrap_or_default();
+        let lists = list.map_or_default(|it| it.files);
         self.journal.newest_list = lists.iter().map(|it| name(it)).collect();
         if self.mode == Mode::Act {
             self.correct(&all, &lists);

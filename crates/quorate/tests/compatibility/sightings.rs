@@ -78,5 +78,5 @@ fn a_day_of_segments_takes_a_late_file_and_keeps_everybody_elses_rows() {
     let mut after = days(&snapshot);
     let late = after[1].pop().unwrap();
     assert_eq!((late.person, late.first, late.last), (snapshot.persons - 1, 120, 121));
-    assert!(after == before);
+    assert_eq!(after, before);
 }

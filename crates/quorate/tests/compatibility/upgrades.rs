@@ -221,5 +221,5 @@ fn a_newer_folder_and_one_too_old_are_refused_in_words() {
     for command in [&["upgrade"][..], &["ledger", "verify"], &["purge"], &["backup", "copy"]] {
         assert!(world.refused(command, 1, "U02").contains("a newer version of Quorate wrote"));
     }
-    assert!(files(&world) == before);
+    assert_eq!(files(&world), before);
 }

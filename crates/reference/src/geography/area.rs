@@ -38,7 +38,7 @@ impl Geography {
         areas
             .into_iter()
             .zip(&points)
-            .map(|(area, point)| area.unwrap_or_else(|| by_spacing(point)))
+            .map(|(area, point)| area.unwrap_or_else(|| by_spacing(*point)))
             .collect()
     }
 }

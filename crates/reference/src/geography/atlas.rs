@@ -138,7 +138,7 @@ impl Atlas {
             Extent::Centre(centre) => {
                 let others = self
                     .centres
-                    .nearest_neighbor_iter_with_distance_2(&on_sphere(centre.y, centre.x));
+                    .nearest_neighbor_iter_with_distance_2(on_sphere(centre.y, centre.x));
                 let (mut km, mut count) = (0.0, 0.0_f64);
                 for (_, square) in others.skip(1).take(3) {
                     km += RADIUS_KM * square.sqrt();
@@ -153,7 +153,7 @@ impl Atlas {
     /// The mean distance in kilometres from a sector's point to the three nearest other ones.
     pub(super) fn spacing_km(&self, sector: &Sector) -> f64 {
         let here = on_sphere(sector.lat, sector.lon);
-        let others = self.centres.nearest_neighbor_iter_with_distance_2(&here).skip(1).take(3);
+        let others = self.centres.nearest_neighbor_iter_with_distance_2(here).skip(1).take(3);
         others.map(|it| RADIUS_KM * it.1.sqrt()).sum::<f64>() / 3.0
     }
 
@@ -214,7 +214,7 @@ impl Atlas {
 
     /// The zones whose outlines hold a place, the one with the fewest sectors first.
     fn around(&self, place: Coord) -> impl Iterator<Item = &Shape> {
-        let framed = self.frames.locate_all_at_point(&[place.x, place.y]);
+        let framed = self.frames.locate_all_at_point([place.x, place.y]);
         let mut zones: Vec<&Shape> = framed.filter_map(|it| self.zones.get(it.data)).collect();
         zones.sort_by_key(|it| (it.sectors.len(), it.level, it.number));
         zones.dedup_by_key(|zone| (zone.level, zone.number));
@@ -224,7 +224,7 @@ impl Atlas {
     /// The nearest zone within reach.
     fn near(&self, place: Coord) -> Option<&Shape> {
         let here = on_sphere(place.y, place.x);
-        let within = self.centres.nearest_neighbor(&here).map_or(0.0, |it| {
+        let within = self.centres.nearest_neighbor(here).map_or(0.0, |it| {
             let chord = it.distance_2(&here).sqrt().min(REACH_KM / RADIUS_KM);
             // A millimetre more, so that ties are ranked.
             SLACK * chord + 1e-6 / RADIUS_KM
@@ -250,7 +250,7 @@ impl Atlas {
                 let (west_south, east_north) =
                     ([x - east, place.y - north], [x + east, place.y + north]);
                 let frame = AABB::from_corners(west_south, east_north);
-                self.frames.locate_in_envelope_intersecting(&frame).collect::<Vec<_>>()
+                self.frames.locate_in_envelope_intersecting(frame).collect::<Vec<_>>()
             });
             let framed: BTreeSet<usize> = framed.map(|frame| frame.data).collect();
             let found = nearest(place, framed.into_iter().filter_map(|at| self.zones.get(at)))?;

@@ -196,7 +196,7 @@ impl<'list> Standing<'list> {
     fn in_order(cells: &[&'list RadioCell], maps: &'list BTreeMap<String, Footprint>) -> Vec<Self> {
         let with_map = |&cell: &&'list RadioCell| {
             let footprint = maps.get(&cell.name).filter(|footprint| !footprint.is_empty());
-            Self { cell, footprint, map: footprint.map(shares_of_map).unwrap_or_default() }
+            Self { cell, footprint, map: footprint.map_or_default(shares_of_map) }
         };
         let mut all: Vec<Self> = cells.iter().map(with_map).collect();
         // The bits of a number that is not negative ascend with it.

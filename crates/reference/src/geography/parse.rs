@@ -82,7 +82,7 @@ pub(super) fn geography(sectors: &str, places: &str, outlines: &str) -> Geograph
 fn ring(text: &str) -> Ring {
     let numbers: Vec<i32> = text.split(' ').filter_map(|it| it.parse().ok()).collect();
     let (mut lon, mut lat) = (0, 0);
-    let corners = numbers.chunks_exact(2).map(|step| {
+    let corners = numbers.as_chunks::<2>().0.iter().map(|step| {
         lon += step[0];
         lat += step[1];
         (f64::from(lon) / 1e4, f64::from(lat) / 1e4)

@@ -77,7 +77,7 @@ fn candidates(masts: &RTree<Mast>, points: &[(f64, f64)]) -> Vec<Mast> {
     let mut points = points.iter().map(|it| on_sphere(it.0, it.1));
     let Some(first) = points.next() else { return Vec::new() };
     let apart = points.map(|it| it.distance_2(&first)).fold(0.0, f64::max).sqrt();
-    let enough = masts.nearest_neighbor_iter_with_distance_2(&first).take(MASTS).last();
+    let enough = masts.nearest_neighbor_iter_with_distance_2(first).take(MASTS).last();
     let reach = enough.map_or(0.0, |it| it.1.sqrt()) + 2.0 * apart + NEAREST;
     masts.locate_within_distance(first, reach * reach).copied().collect()
 }
@@ -107,7 +107,7 @@ fn spreads(geography: &Geography, districts: &BTreeSet<u16>) -> impl Iterator<It
     let own = geography.sectors.iter().filter(|it| districts.contains(&it.district));
     own.map(move |sector| {
         let around =
-            points.nearest_neighbor_iter_with_distance_2(&on_sphere(sector.lat, sector.lon));
+            points.nearest_neighbor_iter_with_distance_2(on_sphere(sector.lat, sector.lon));
         let spacing = around.map(|it| it.1.sqrt()).find(|it| *it > NEAREST);
         // A circle of the area that the sector would have in a grid.
         let radius = (spacing.unwrap_or(NEAREST) / PI.sqrt()).to_degrees();

@@ -44,7 +44,7 @@ impl Resolution {
             RTree::bulk_load(points.enumerate().map(|it| GeomWithData::new(it.1, it.0)).collect());
         let (mut serving, mut caught, mut area) = (BTreeSet::new(), 0.0, 0.0);
         for sample in &fit.samples {
-            let mast = index.nearest_neighbor(&sample.point.metres())?.data;
+            let mast = index.nearest_neighbor(sample.point.metres())?.data;
             serving.insert(mast);
             caught += sample.area * shares[mast];
             area += sample.area;
@@ -64,7 +64,7 @@ impl Resolution {
     /// The share of the zone's count that comes from the masts which serve some places.
     #[must_use]
     pub fn share_from(&self, places: impl IntoIterator<Item = Point>) -> f64 {
-        let nearest = |it: Point| Some(self.index.nearest_neighbor(&it.metres())?.data);
+        let nearest = |it: Point| Some(self.index.nearest_neighbor(it.metres())?.data);
         let masts: BTreeSet<usize> = places.into_iter().filter_map(nearest).collect();
         masts.iter().filter_map(|it| self.parts.get(it)).sum()
     }

@@ -231,7 +231,7 @@ impl<'network> Tiles<'network> {
     fn serving(&self, place: &SensitivePlace) -> Vec<u32> {
         let (mut candidates, mut farthest) = (Vec::new(), REACH_M + place.radius_m);
         for (entry, squared) in
-            self.masts.nearest_neighbor_iter_with_distance_2(&place.centre().metres())
+            self.masts.nearest_neighbor_iter_with_distance_2(place.centre().metres())
         {
             let ((number, days), metres) = (entry.data, squared.sqrt());
             if metres > farthest {

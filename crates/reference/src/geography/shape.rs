@@ -250,7 +250,7 @@ fn check(polygon: &Polygon) -> Result<(), ShapeError> {
     let edges = RTree::bulk_load(edges.collect());
     for one in &edges {
         let (ring, at, count, line) = one.data;
-        let near = edges.locate_in_envelope_intersecting(&one.envelope()).map(|it| it.data);
+        let near = edges.locate_in_envelope_intersecting(one.envelope()).map(|it| it.data);
         for (other_ring, other, _, other_line) in near.filter(|it| (it.0, it.1) > (ring, at)) {
             let may_touch = ring != other_ring || [1, count - 1].contains(&(other - at));
             let crossing = match line_intersection(line, other_line) {

@@ -119,7 +119,7 @@ impl MastSites {
     /// a town would put most of its people into the fields beyond.
     fn density_at(&self, lat: f64, lon: f64) -> f64 {
         let third =
-            self.index.nearest_neighbor_iter_with_distance_2(&on_sphere(lat, lon)).take(3).last();
+            self.index.nearest_neighbor_iter_with_distance_2(on_sphere(lat, lon)).take(3).last();
         third
             .map_or(1.0, |(_, squared)| 1.0 / (squared * RADIUS_KM.powi(2)).max(DENSEST_KM.powi(2)))
     }

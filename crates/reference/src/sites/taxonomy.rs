@@ -139,7 +139,7 @@ mod tests {
                 (name.to_owned(), Category { name: name.to_owned(), parent, iab_code: None })
             };
             let found = Taxonomy::new(pairs.iter().map(category).collect());
-            assert_eq!(found.err().map(|it| it.to_string()).unwrap_or_default(), expected);
+            assert_eq!(found.err().map_or_default(|it| it.to_string()), expected);
         };
         check(&[("a", "c"), ("b", "c"), ("c", "")], "");
         check(&[("a", "a")], "the categories form a cycle: a > a");

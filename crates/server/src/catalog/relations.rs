@@ -103,7 +103,7 @@ impl Index {
 /// The numbers of a column that has no nulls.
 fn whole(rows: &RecordBatch, name: &str) -> Vec<i32> {
     let numbers = rows.column_by_name(name).and_then(|it| cast(it, &DataType::Int32).ok());
-    numbers.map(|it| it.as_primitive::<Int32Type>().values().to_vec()).unwrap_or_default()
+    numbers.map_or_default(|it| it.as_primitive::<Int32Type>().values().to_vec())
 }
 
 /// The texts of a column that has no nulls.
@@ -152,7 +152,7 @@ const SYSTEM: [(&str, i32); 10] = [
 
 /// An OID that depends only on the name, so it is the same in every session and after every restart.
 fn number(schema: &str, name: &str) -> i32 {
-    let bytes = schema.bytes().chain([b'.']).chain(name.bytes());
+    let bytes = schema.bytes().chain(*b".").chain(name.bytes());
     // FNV-1a, 32 bits, folded into the OID range of user objects: from 16,384 on.
     let hash = bytes
         .fold(0x811c_9dc5_u32, |hash, byte| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193));

@@ -40,9 +40,12 @@ pub struct Caller {
 impl<S: Sync> FromRequestParts<S> for Caller {
     type Rejection = Infallible;
 
-    async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Infallible> {
+    fn from_request_parts(
+        parts: &mut Parts,
+        _: &S,
+    ) -> impl Future<Output = Result<Self, Infallible>> {
         let connection = parts.extensions.get::<Visitor>().cloned();
-        Ok(Self { headers: parts.headers.clone(), connection })
+        std::future::ready(Ok(Self { headers: parts.headers.clone(), connection }))
     }
 }
 

@@ -22,8 +22,9 @@ pub(super) fn is_for_host(certificate: &X509Ref, host: &str) -> bool {
 
 /// The alternative names, and the first common name if none of those is of the host's kind; `None` if they are malformed.
 fn names(certificate: &X509Ref, host_is_address: bool) -> Option<Vec<String>> {
-    let certificate = Certificate::from_der(&certificate.to_der().ok()?).ok()?.tbs_certificate;
-    let alternatives = certificate.get::<SubjectAltName>().ok()?;
+    let certificate = Certificate::from_der(&certificate.to_der().ok()?).ok()?;
+    let certificate = certificate.tbs_certificate();
+    let alternatives = certificate.get_extension::<SubjectAltName>().ok()?;
     let (mut names, mut has_kind) = (Vec::new(), false);
     for alternative in alternatives.into_iter().flat_map(|(_, SubjectAltName(all))| all) {
         match alternative {
@@ -40,7 +41,7 @@ fn names(certificate: &X509Ref, host_is_address: bool) -> Option<Vec<String>> {
             _ => {}
         }
     }
-    let mut parts = certificate.subject.0.iter().flat_map(|part| part.0.iter());
+    let mut parts = certificate.subject().iter();
     let common = parts.find(|part| part.oid == COMMON_NAME).filter(|_| !has_kind);
     names.extend(common.map(|name| String::from_utf8_lossy(name.value.value()).into_owned()));
     Some(names)

@@ -115,7 +115,7 @@ impl QueryParser for Reader {
         });
         prepared.parameters = typed.collect::<PgWireResult<_>>()?;
         let has_rows = matches!(&*prepared.command, Command::Read(_));
-        prepared.columns = Some(signed_columns(&columns)).filter(|_| has_rows);
+        prepared.columns = has_rows.then(|| signed_columns(&columns));
         Ok(Some(prepared))
     }
 

@@ -352,7 +352,7 @@ pub fn is_setting(name: &str) -> bool {
 /// The purpose among a client's start-up parameters and options; empty if there is none.
 pub fn declared_purpose<C: ClientInfo + ?Sized>(client: &C) -> String {
     let (name, given) = ("quorate.purpose", client.metadata());
-    let options = given.get("options").map(|it| in_options(it)).unwrap_or_default();
+    let options = given.get("options").map_or_default(|it| in_options(it));
     let option = options.into_iter().rfind(|it| it.0.eq_ignore_ascii_case(name)).map(|it| it.1);
     given.get(name).cloned().or(option).unwrap_or_default()
 }

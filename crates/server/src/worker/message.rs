@@ -209,7 +209,7 @@ pub fn written_types(types: &[Option<DataType>]) -> Result<Vec<u8>, ArrowError> 
 /// An Arrow error for any other input.
 pub fn read_types(written: &[u8]) -> Result<Vec<Option<DataType>>, ArrowError> {
     let columns = StreamReader::try_new(written, None)?.schema();
-    let known = |it: &Field| Some(it.data_type().clone()).filter(|_| !it.is_nullable());
+    let known = |it: &Field| (!it.is_nullable()).then(|| it.data_type().clone());
     Ok(columns.fields().iter().map(|it| known(it)).collect())
 }
 

@@ -141,7 +141,7 @@ fn a_result_too_large_for_memory_is_refused_in_words() {
 fn messages_that_never_end_are_not_read_to_their_end() {
     let serving = Serving::new();
     let endless = || {
-        let head = [&[b'Q'][..], &0x3fff_0000_u32.to_be_bytes()].concat();
+        let head = [&b"Q"[..], &0x3fff_0000_u32.to_be_bytes()].concat();
         head.into_iter().chain(std::iter::repeat_n(b'x', 4_000_000))
     };
     let options = [("user", "analyst"), ("database", "quorate")];

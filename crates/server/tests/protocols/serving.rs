@@ -334,6 +334,7 @@ pub fn tls() -> (Tls, TlsConnector) {
     let tls = Tls::new(cert.pem().into_bytes(), signing_key.serialize_pem().as_bytes()).unwrap();
     let mut trusted = RootCertStore::empty();
     trusted.add(cert.der().clone()).unwrap();
+    #[expect(deprecated, reason = "rustls prefers AWS-LC, but our other libraries use ring")]
     let provider = std::sync::Arc::new(tokio_rustls::rustls::crypto::ring::default_provider());
     let config = ClientConfig::builder_with_provider(provider)
         .with_safe_default_protocol_versions()

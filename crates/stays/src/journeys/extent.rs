@@ -83,7 +83,7 @@ impl Extent {
     fn as_seen(sightings: &[Sighting], times: [f32; 2], token: u32, context: &Context) -> Self {
         let calendar = &context.calendar;
         let days = sightings.iter().fold(0_u64, |days, seen| days | 1 << calendar.day(seen.first));
-        let span = u64::BITS - days.leading_zeros() - days.trailing_zeros();
+        let span = days.bit_width() - days.trailing_zeros();
         let [between, silent] = [span.saturating_sub(2).max(1), span - days.count_ones()]
             .map(|days| float(crate::numbers::index(days)));
         let [before, after, _] =

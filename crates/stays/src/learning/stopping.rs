@@ -98,8 +98,8 @@ impl Runs {
 
 /// Gives a level to each district and mast that is busy enough.
 pub fn learn(learned: &mut Learned, sum: &NoisySum, floor: u32) {
-    let pairs = sum.values.chunks_exact(2);
-    let runs: Vec<Runs> = pairs.map(|pair| Runs { lasting: pair[0], brief: pair[1] }).collect();
+    let (pairs, _) = sum.values.as_chunks();
+    let runs: Vec<Runs> = pairs.iter().map(|&[lasting, brief]| Runs { lasting, brief }).collect();
     let (districts, masts) = runs.split_at(runs.len() / 2);
     let districts = busy_places(districts, floor, QUORUM_SIGMAS * sum.sigma);
     let masts = busy_places(masts, floor, MAST_LEVEL_SIGMAS * sum.sigma);

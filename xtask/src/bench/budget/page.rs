@@ -62,8 +62,7 @@ pub(super) fn page(results: &[Value]) -> String {
         );
         for row in first.iter().map(|it| accuracy(it)) {
             let found = columns.iter().map(|all| all.iter().find(|it| accuracy(it) == row));
-            let cells: Vec<_> =
-                found.map(|it| it.map(|it| outcome(it)).unwrap_or_default()).collect();
+            let cells: Vec<_> = found.map(|it| it.map_or_default(|it| outcome(it))).collect();
             let _ = writeln!(text, "| {row} | {} |", cells.join(" | "));
         }
     }

@@ -91,10 +91,8 @@ impl Run<'_> {
         }
         let (owed, product) = (self.outstanding(history, period)?, own.product.name);
         let left = left_for_products(history, period, self.policy);
-        let short = left
-            .checked_sub(cost(own))
-            .map(|rest| crowded_out(&owed, left, rest))
-            .unwrap_or_default();
+        let short =
+            left.checked_sub(cost(own)).map_or_default(|rest| crowded_out(&owed, left, rest));
         let Some(first) =
             short.first().filter(|_| owed.iter().all(|it| it.product.name != product))
         else {

@@ -327,7 +327,7 @@ impl Growth {
         }
         manifest.snapshot = self.about(period, repeats);
         manifest.days_loaded = Days::of(&manifest.snapshot, &manifest.period).map(|it| it.loaded);
-        let drawn = self.series.as_ref().map(|it| days_of(&it.instalments)).unwrap_or_default();
+        let drawn = self.series.as_ref().map_or_default(|it| days_of(&it.instalments));
         manifest.series = Some(SeriesRecord {
             charge: self
                 .series

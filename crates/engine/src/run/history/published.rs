@@ -121,7 +121,7 @@ impl PublishedIndex<'_> {
     /// The releases of the plan's product in the calendar year of its period, the oldest first.
     pub fn of_year(&self, plan: &PrivatePlan) -> impl DoubleEndedIterator<Item = Folder> {
         let period = plan.period.to_string();
-        let year = period.split('-').next().map(|it| format!("{it}-")).unwrap_or_default();
+        let year = period.split('-').next().map_or_default(|it| format!("{it}-"));
         let product = plan.subject.clone();
         self.folders(move |it| it.subject == product && it.period.starts_with(&year))
     }

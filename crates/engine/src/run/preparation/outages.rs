@@ -283,7 +283,7 @@ const fn is_time(key: Dimension) -> bool {
 
 /// The labels of a key that a question takes together.
 fn groups(plan: &PrivatePlan, key: Dimension) -> &[Vec<String>] {
-    plan.selection().merge(key).map(|it| it.groups.as_slice()).unwrap_or_default()
+    plan.selection().merge(key).map_or_default(|it| it.groups.as_slice())
 }
 
 impl Service {

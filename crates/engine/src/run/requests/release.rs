@@ -41,7 +41,7 @@ impl Run<'_> {
             // The page is made last, so that a release is published on a tick too, however long its noise took.
             let begun = Instant::now();
             let page = |release: Figures<'_>, history: &History| {
-                let text = asked_page.map(|page| page(release, history)).unwrap_or_default();
+                let text = asked_page.map_or_default(|page| page(release, history));
                 (self.pace)(begun);
                 text
             };

@@ -242,8 +242,7 @@ fn date_by_date(
         let mut labels = labels.to_vec();
         labels[position] = labels[position]
             .parse::<Date>()
-            .map(|day| day.saturating_add(apart).to_string())
-            .unwrap_or_default();
+            .map_or_default(|day| day.saturating_add(apart).to_string());
         labels
     };
     (apart.get_days() % 7 == 0).then(|| paired(now, before, relabel))

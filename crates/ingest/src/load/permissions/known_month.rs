@@ -135,7 +135,7 @@ impl KnownMonth {
             is_by_account: true,
             consents,
             has_consented: consents,
-            status: Some(status).filter(|_| !holdings.is_empty()).or(of_account),
+            status: (!holdings.is_empty()).then_some(status).or(of_account),
         }
     }
 

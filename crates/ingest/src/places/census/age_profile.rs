@@ -68,8 +68,7 @@ fn fitted(ranges: &BTreeMap<Ages, f64>) -> Vec<f64> {
     });
     scored
         .min_by(|(first, _), (second, _)| first.total_cmp(second))
-        .map(|(_, profile)| profile)
-        .unwrap_or_default()
+        .map_or_default(|(_, profile)| profile)
 }
 
 /// The people of each range in all zones together.

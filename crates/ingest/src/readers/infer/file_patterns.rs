@@ -83,7 +83,7 @@ fn pattern(path: &Path, with_stars: &str) -> String {
     let name = name(path);
     if let Some((_, extensions)) = name.split_once('.').filter(|_| name.starts_with("part-")) {
         let table = folders(path).into_iter().rfind(|folder| is_lasting(folder));
-        let start = table.map(|table| format!("{table}/**/")).unwrap_or_default();
+        let start = table.map_or_default(|table| format!("{table}/**/"));
         return format!("{start}part-*.{extensions}");
     }
     let stem = with_stars.chars().take_while(|character| *character != '.');

@@ -487,7 +487,7 @@ fn of_calendar(column: Column) -> Column {
         if date.is_none_or(is_of_calendar) {
             return day;
         }
-        let value = date.map(|it| it.to_string()).unwrap_or_default().into();
+        let value = date.map_or_default(|it| it.to_string()).into();
         unreadable.push(Unreadable { row, value });
         None
     };

@@ -99,7 +99,7 @@ fn check_header(file: &SourceFile) -> Result<()> {
 
 /// Where a mapping and a file disagree.
 fn place(file: &SourceFile, column: &Column) -> String {
-    let name = file.mapping.columns.get(column.name).map(|it| together(it)).unwrap_or_default();
+    let name = file.mapping.columns.get(column.name).map_or_default(|it| together(it));
     let (mapping, path) = (file.mapping.path.display(), file.path.display());
     format!("{mapping}, [columns] {} = {name}, file {path}", column.name)
 }
@@ -114,7 +114,7 @@ fn unreadable(file: &SourceFile, column: &Column, values: &[Unreadable]) -> Erro
         1 => ("the only value".to_owned(), "cannot"),
         count => (format!("none of the first {count} values"), "can"),
     };
-    let name = file.mapping.columns.get(column.name).map(|it| together(it)).unwrap_or_default();
+    let name = file.mapping.columns.get(column.name).map_or_default(|it| together(it));
     let what = format!(
         "{what} of the column `{name}` {can} be read as {}: they look like {} (9 is any digit, a is any letter)",
         column.name,
@@ -161,7 +161,7 @@ fn check_flags(file: &SourceFile) -> Result<()> {
     }
     let all = sample(file, SAMPLE_ROWS)?;
     for column in flags {
-        let name = file.mapping.columns.get(column.name).map(|it| together(it)).unwrap_or_default();
+        let name = file.mapping.columns.get(column.name).map_or_default(|it| together(it));
         let Some((_, values)) = all.iter().find(|it| it.0 == name) else { continue };
         let has =
             |word: &str| values.iter().flatten().any(|it| it.trim().eq_ignore_ascii_case(word));
@@ -280,7 +280,7 @@ fn check_unit(file: &SourceFile, column: &Column, values: &Int64Array) -> Result
 
 /// Refuses durations that are all parts of one second: a spreadsheet counts in days, and 0.003472 is five minutes.
 fn check_parts(file: &SourceFile, column: &Column) -> Result<()> {
-    let name = file.mapping.columns.get(column.name).map(|it| together(it)).unwrap_or_default();
+    let name = file.mapping.columns.get(column.name).map_or_default(|it| together(it));
     let all = sample(file, SAMPLE_ROWS)?;
     let values = all.iter().find(|it| it.0 == name).into_iter().flat_map(|it| it.1.iter());
     let lasted: Vec<f64> = values.flatten().filter_map(|it| it.trim().parse().ok()).collect();

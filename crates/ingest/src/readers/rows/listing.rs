@@ -165,7 +165,7 @@ impl<R: BufRead> Listed<R> {
             Listing::OpenCellId => (OPENCELLID, Some(line.to_owned())),
         };
         let header = if is_first { header } else { "" };
-        Ok(Some(row.map(|it| format!("{header}{it}\n")).unwrap_or_default()))
+        Ok(Some(row.map_or_default(|it| format!("{header}{it}\n"))))
     }
 }
 

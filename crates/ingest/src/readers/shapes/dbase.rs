@@ -118,8 +118,8 @@ pub fn read(dbf: &[u8], cpg: Option<&[u8]>) -> Parsed<Vec<Option<Fields>>> {
     let name = cpg.map(|it| UTF_8.decode(it).0).filter(|it| !it.trim().is_empty());
     let page = name.map_or_else(|| Page::of_driver(head[29]), |it| Page::named(it.trim()));
     let (mut fields, mut end) = (Vec::new(), 1);
-    let blocks = dbf.get(BLOCK..start).ok_or(CUT)?.chunks_exact(BLOCK);
-    for field in blocks.take_while(|it| it[0] != b'\r') {
+    let (blocks, _) = dbf.get(BLOCK..start).ok_or(CUT)?.as_chunks::<BLOCK>();
+    for field in blocks.iter().take_while(|it| it[0] != b'\r') {
         let place = end..end + usize::from(field[16]);
         end = place.end;
         fields.push((page.decode(&field[..11]), field[11], place));
@@ -144,7 +144,7 @@ fn value(kind: u8, text: String) -> String {
     match (kind, text.as_str()) {
         (b'N' | b'F', number) => match number.parse::<i128>() {
             Ok(whole) => whole.to_string(),
-            Err(_) => number.parse::<f64>().map(|it| it.to_string()).unwrap_or_default(),
+            Err(_) => number.parse::<f64>().map_or_default(|it| it.to_string()),
         },
         (b'L', "T" | "t" | "Y" | "y") => "true".to_owned(),
         (b'L', "F" | "f" | "N" | "n") => "false".to_owned(),

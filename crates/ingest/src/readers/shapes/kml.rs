@@ -39,7 +39,8 @@ fn declared(bytes: &[u8]) -> Parsed<&'static Encoding> {
         return Ok(UTF_8);
     };
     let Some(name) = declaration.encoding().transpose()? else { return Ok(UTF_8) };
-    let known = Encoding::for_label_no_replacement(&name).ok_or("its encoding is not known")?;
+    let known =
+        Encoding::for_label_no_replacement(name.as_bytes()).ok_or("its encoding is not known")?;
     // A declaration that can be read byte by byte is not in UTF-16, whatever it says.
     Ok(known.output_encoding())
 }
@@ -65,13 +66,13 @@ impl Document {
         match event {
             Event::Start(element) => self.begin(&element)?,
             Event::End(_) => self.end()?,
-            Event::Text(text) => self.text.push_str(&text.decode()?),
-            Event::CData(text) => self.text.push_str(&text.decode()?),
+            Event::Text(text) => self.text.push_str(&text),
+            Event::CData(text) => self.text.push_str(&text),
             Event::GeneralRef(entity) => match entity.resolve_char_ref()? {
                 Some(letter) => self.text.push(letter),
                 // Descriptions have entities of HTML; a field with one is refused when it is used.
                 None => {
-                    self.text += resolve_predefined_entity(&entity.decode()?).unwrap_or("\u{fffd}");
+                    self.text += resolve_predefined_entity(&entity).unwrap_or("\u{fffd}");
                 }
             },
             Event::Eof => {
@@ -88,7 +89,7 @@ impl Document {
         if self.open.len() >= DEPTH_MOST {
             return Err(format!("its elements are nested more than {DEPTH_MOST} deep").into());
         }
-        let name = String::from_utf8_lossy(element.local_name().into_inner()).into_owned();
+        let name = element.local_name().into_inner().to_owned();
         match name.as_str() {
             "Placemark" | "NetworkLink" if self.placemark.is_some() => {
                 return Err("a placemark lies in another".into());

@@ -98,9 +98,9 @@ fn content(shp: &[u8], offset: usize, length: usize) -> Option<&[u8]> {
 /// The shapes where the index has them.
 fn indexed<'shp>(shp: &'shp [u8], shx: &[u8]) -> Parsed<Vec<&'shp [u8]>> {
     let entries = stated_length(shx).and_then(|it| shx.get(HEADER..it));
-    let entries = entries.ok_or("the .shx is cut off or damaged")?.chunks_exact(8);
+    let entries = entries.ok_or("the .shx is cut off or damaged")?.as_chunks::<8>().0.iter();
     check_count(entries.len())?;
-    let shape = |entry: &[u8]| match (words(entry, 0)?, words(entry, 4)?) {
+    let shape = |entry: &[u8; 8]| match (words(entry, 0)?, words(entry, 4)?) {
         (0, 0) => Some(&shp[..0]),
         (offset, length) => content(shp, offset, length).filter(|_| offset >= HEADER),
     };
@@ -149,7 +149,7 @@ fn rings(shape: &[u8]) -> Parsed<Vec<Ring>> {
     let corners = corners.ok_or(CUT)?;
     let start =
         |part: usize| if part < parts { little(shape, 44 + 4 * part) } else { Some(points) };
-    let corner = |bytes: &[u8]| {
+    let corner = |bytes: &[u8; 16]| {
         // Areas and distances of larger numbers overflow.
         let number =
             |at| Some(f64::from_le_bytes(bytes_at(bytes, at)?)).filter(|it| it.abs() < 1e12);
@@ -157,7 +157,7 @@ fn rings(shape: &[u8]) -> Parsed<Vec<Ring>> {
     };
     let ring = |part: usize| -> Option<Ring> {
         let own = corners.get(start(part)?.checked_mul(16)?..start(part + 1)?.checked_mul(16)?)?;
-        own.chunks_exact(16).map(corner).collect()
+        own.as_chunks().0.iter().map(corner).collect()
     };
     let rings: Option<Vec<Ring>> = (0..parts).map(ring).collect();
     Ok(rings.filter(|_| start(0) == Some(0)).ok_or(CUT)?)

@@ -166,7 +166,7 @@ fn at_tier(
     tier: u8,
 ) -> Result<(String, Option<String>)> {
     let category = tree.path(key).into_iter().take(tier.into()).next_back().ok_or_else(|| {
-        let hint = tree.key_of(key).map(|it| format!("; that name has the id {it}")).unwrap_or_default();
+        let hint = tree.key_of(key).map_or_default(|it| format!("; that name has the id {it}"));
         row.wrong(&format!("`{key}` is not in the tree of categories{hint}"))
             .allowed("an id of the IAB Content Taxonomy 3.1 if categories = \"iab\", else a category of that file")
     })?;

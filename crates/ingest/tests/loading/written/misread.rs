@@ -116,7 +116,7 @@ fn of_two_rows_about_one_number_the_newest_counts_as_a_whole() {
     assert_eq!(dropped, [("duplicate", 1), ("superseded", 1)].into_iter().collect());
     // Anybody who may be a child is excluded.
     let child = old.replace(",1980,", ",2015,");
-    assert!(load(&[&child, &new, &adult("test-000002")]).0.len() == 1);
+    assert_eq!(load(&[&child, &new, &adult("test-000002")]).0.len(), 1);
 }
 
 #[test]

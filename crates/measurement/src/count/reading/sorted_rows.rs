@@ -209,7 +209,11 @@ impl<'file> RowCursor<'file> {
             let people = column::<UInt32Type>(&batch, "person")?;
             // The batch has left the caches since the last block, so a binary search would wait at every step.
             let first_from = |person: u32, from: usize| {
-                let runs = people[from..].chunks_exact(RUN).take_while(|run| run[RUN - 1] < person);
+                let runs = people[from..]
+                    .as_chunks::<RUN>()
+                    .0
+                    .iter()
+                    .take_while(|run| run[RUN - 1] < person);
                 let from = from + RUN * runs.count();
                 from + people[from..].iter().take_while(|earlier| **earlier < person).count()
             };

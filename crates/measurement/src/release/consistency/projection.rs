@@ -61,7 +61,8 @@ pub(in crate::release) fn nearest(
     let cones = [SupportedConeT::NonnegativeConeT(slack.len())];
     let settings = DefaultSettings { verbose: false, ..DefaultSettings::default() };
     let (squares, linear) = (CscMatrix::identity(sets.len()), vec![0.0; sets.len()]);
-    let mut solver = DefaultSolver::new(&squares, &linear, &matrix, &slack, &cones, settings);
+    let mut solver =
+        DefaultSolver::new(&squares, &linear, &matrix, &slack, &cones, settings).ok()?;
     solver.solve();
     let moved = sets.iter().zip(&solver.solution.x).map(|(it, by)| it.value + it.sigma * by);
     matches!(solver.solution.status, SolverStatus::Solved | SolverStatus::AlmostSolved)

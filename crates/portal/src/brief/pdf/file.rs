@@ -136,8 +136,7 @@ impl Paper {
         for letter in text.chars() {
             let advance = style.size * self.advance(self.glyph(letter));
             if letter != ' ' && filled + advance > width && !line.is_empty() {
-                let rest =
-                    line.rfind(' ').map(|blank| line.split_off(blank + 1)).unwrap_or_default();
+                let rest = line.rfind(' ').map_or_default(|blank| line.split_off(blank + 1));
                 filled = self.width(&rest, style);
                 lines.push(std::mem::replace(&mut line, rest));
             }

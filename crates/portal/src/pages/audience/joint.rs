@@ -76,7 +76,7 @@ fn draft(context: &PageContext<'_>, target: &Target) -> Result<Draft> {
 
 fn question(context: &PageContext<'_>, target: &Target, sites: &[&str]) -> Statement {
     let (mut statement, any) = (Statement::new(context, target), one_of("site", sites));
-    let days = statement.days.as_ref().map(|it| format!(" AND {it}")).unwrap_or_default();
+    let days = statement.days.as_ref().map_or_default(|it| format!(" AND {it}"));
     let several = format!(
         "{any} AND subscriber_id IN (SELECT subscriber_id FROM visit WHERE {any}{days} GROUP BY subscriber_id HAVING COUNT(DISTINCT site) >= 2)"
     );

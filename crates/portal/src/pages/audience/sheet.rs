@@ -72,9 +72,7 @@ fn written(page: &Value, rows: &[Row]) -> csv::Result<Vec<u8>> {
                 let (least, most) = it.ends();
                 [it.value, Some(least), most]
             });
-            line.extend(
-                numbers.map(|it| it.map(|it| format!("{it:.decimals$}")).unwrap_or_default()),
-            );
+            line.extend(numbers.map(|it| it.map_or_default(|it| format!("{it:.decimals$}"))));
         }
         writer.write_record(line.iter().chain(&shared).map(|it| for_sheet(it).into_owned()))?;
     }

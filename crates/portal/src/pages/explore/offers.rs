@@ -237,7 +237,7 @@ fn breakdowns_after(
 
 fn narrowings(tables: &Tables<'_, '_>, query: &Query) -> Result<Vec<Narrowing>> {
     let mut all = Vec::new();
-    let shown = tables.lead(query)?.map(|served| served.line.at).unwrap_or_default();
+    let shown = tables.lead(query)?.map_or_default(|served| served.line.at);
     let is_free =
         |key: &Dimension| *key != Dimension::Day && query.axes.iter().all(|axis| !axis.spans(*key));
     let keys = Dimension::DAY_OF_WEEK.into_iter().chain(axes(query).filter_map(Axis::key));

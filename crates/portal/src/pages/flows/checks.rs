@@ -43,7 +43,7 @@ pub fn figures(context: &PageContext<'_>, view: &View<'_>) -> Result<Option<Valu
     };
     let mean = |measure| -> Result<Cell> {
         let estimate = context.figure(&of_all.clone().of(measure))?;
-        Ok(estimate.as_ref().map(Cell::of).unwrap_or_default())
+        Ok(estimate.as_ref().map_or_default(Cell::of))
     };
     let has_total = shown.axes[0] != Axis::Key(OriginLad)
         && *shown.request.measure != TRAVELLERS
@@ -62,7 +62,7 @@ pub fn figures(context: &PageContext<'_>, view: &View<'_>) -> Result<Option<Valu
             sum.lacks_parts = total.lacks_parts;
             Cell::of(&sum.over(total, Unit::Percent))
         };
-        total.as_ref().map(share).unwrap_or_default()
+        total.as_ref().map_or_default(share)
     };
     Ok(Some(json!({
         "rate": mean(&TRIP_RATE)?, "length": mean(&TRIP_LENGTH)?, "asymmetry": finding::asymmetry(&pairs),

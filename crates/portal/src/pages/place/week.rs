@@ -62,8 +62,7 @@ pub fn panels(tables: &Tables<'_, '_>, subjects: &[Subject]) -> Result<Vec<Panel
 fn headline(context: &PageContext<'_>, subject: usize, week: &Request) -> Result<Value> {
     let by_day =
         context.estimator.estimate(&week.clone().by(Dimension::Day).against(Against::Before))?;
-    let (days, total) =
-        (by_day.map(|answer| answer.estimates).unwrap_or_default(), context.figure(week)?);
+    let (days, total) = (by_day.map_or_default(|answer| answer.estimates), context.figure(week)?);
     let standout = finding::standout(&days).map(|position| &days[position]);
     let fell_below = fall_below_threshold(context, week, &days)?;
     Ok(json!({

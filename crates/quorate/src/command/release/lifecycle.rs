@@ -73,14 +73,14 @@ impl Review {
 
 fn cell(of: &Compared) -> String {
     let labels: Vec<&str> = of.labels.iter().map(String::as_str).filter(|it| *it != ALL).collect();
-    let before = of.before.map(|it| format!(", was {}", thousands(it))).unwrap_or_default();
+    let before = of.before.map_or_default(|it| format!(", was {}", thousands(it)));
     let [people, lo, hi] = [of.people, of.lo, of.hi].map(thousands);
     format!("  {:<24} {:<28} {people:>10} ({lo} to {hi}){before}\n", of.level, labels.join(", "))
 }
 
 fn headline(of: &Life) -> String {
-    let days = of.days.as_ref().map(|it| format!(", {it}")).unwrap_or_default();
-    let cost = of.rho.as_ref().map(|it| format!(", rho {it}")).unwrap_or_default();
+    let days = of.days.as_ref().map_or_default(|it| format!(", {it}"));
+    let cost = of.rho.as_ref().map_or_default(|it| format!(", rho {it}"));
     format!("{}: {}{days}{cost}", of.id, of.stage.word())
 }
 

@@ -28,10 +28,8 @@ impl News {
     pub fn of(instance: &Instance) -> Result<Self> {
         // A policy that cannot be read stops no upgrade; every other command reports it.
         let policy = Policy::read(instance);
-        let products = policy
-            .as_ref()
-            .map(|policy| policy.lacking(&instance.policy_dir()))
-            .unwrap_or_default();
+        let products =
+            policy.as_ref().map_or_default(|policy| policy.lacking(&instance.policy_dir()));
         let vault = Vault::open(instance)?;
         let country = if instance.country_settings()?.is_stated {
             None

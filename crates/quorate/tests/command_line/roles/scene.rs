@@ -256,9 +256,8 @@ impl Scene {
             return Reply { is_given: reply.head.contains("location: /inbox"), ..reply };
         }
         let mut arguments: Vec<&str> = words.split(' ').collect();
-        arguments.extend(
-            Some("--partner").filter(|_| words == step && id.is_some()).into_iter().chain(id),
-        );
+        arguments
+            .extend((words == step && id.is_some()).then_some("--partner").into_iter().chain(id));
         arguments.extend(["--reason", reason]);
         if step != "freeze" {
             arguments.extend(["--by", user.name]);
@@ -269,8 +268,7 @@ impl Scene {
     /// What a user gets on a route; `None` where the route cannot name this user.
     pub fn take(&mut self, user: User, route: Route) -> Option<Reply> {
         let login = BASE64_STANDARD.encode(format!("{}:{PASSWORD}", user.name));
-        let login =
-            user.role.map(|_| format!("Authorization: Basic {login}\r\n")).unwrap_or_default();
+        let login = user.role.map_or_default(|_| format!("Authorization: Basic {login}\r\n"));
         let post = |scene: &Self, path: &str, body: Value| {
             scene.send(
                 &format!("POST {path}"),

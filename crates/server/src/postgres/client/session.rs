@@ -113,12 +113,12 @@ impl Session {
     async fn begin(service: &'static Service, call: &Call) -> Result<Option<Self>, Wrong> {
         let Some(postmasters) = &service.postmasters else { return Ok(None) };
         let asker = service.still(&call.asker)?;
-        let period = call.period.map(|month| month.to_string()).unwrap_or_default();
+        let period = call.period.map_or_default(|month| month.to_string());
         let Some(kept) = found(service, postmasters, &asker).await? else { return Ok(None) };
         let ended = || Error::fault(Code::F18, "the PostgreSQL instance of this user has ended");
         let socket = kept.get().ok_or_else(ended)?.socket();
         let (user, within) = (role(asker.user.name.as_str()), asker.within);
-        let within = within.map(|it| it.to_string()).unwrap_or_default();
+        let within = within.map_or_default(|it| it.to_string());
         let is_on = |it: bool| if it { "on" } else { "off" };
         // The parser here relies on these output formats, whatever is set for the user.
         let given = [

@@ -119,7 +119,7 @@ impl Protocol {
         match (kind, reply.and_then(|reply| reply.get(5..)).unwrap_or_default()) {
             (b'E', _) => self.failed(request, said(reply.unwrap_or(&Bytes::new()))),
             (b'G', _) => self.mode = Mode::CopyingIn,
-            (b'D', _) if delivery.is_hidden => self.row = reply.map(values).unwrap_or_default(),
+            (b'D', _) if delivery.is_hidden => self.row = reply.map_or_default(values),
             (b'Z', b"T") | (b'C', b"BEGIN\0" | b"START TRANSACTION\0") => self.block = Block::Open,
             (b'Z', b"E") => self.block = Block::Failed,
             (b'Z', _) => self.block = Block::None,

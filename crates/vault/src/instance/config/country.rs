@@ -55,7 +55,7 @@ impl CountrySettings {
             .filter(|name| *name != NONE)
             .map(country_named)
             .transpose()?;
-        let usual = WeekNames::from(country.map(|country| country.week).unwrap_or_default());
+        let usual = WeekNames::from(country.map_or_default(|country| country.week));
         let week = Week::try_from(WeekNames {
             weekend: written.weekend.as_ref().map_or(usual.weekend, |days| days.join(" ")),
             first_day: written.week_begins.clone().unwrap_or(usual.first_day),

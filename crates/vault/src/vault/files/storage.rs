@@ -279,7 +279,7 @@ impl fmt::Debug for Storage {
 /// # Errors
 /// A fault for a value that cannot be written.
 pub fn encode(value: &impl Serialize) -> Result<Vec<u8>> {
-    postcard::to_stdvec(value).map_err(|cause| Error::fault_from(Code::F03, cause))
+    postcard::to_vec(value).map_err(|cause| Error::fault_from(Code::F03, cause))
 }
 
 /// The value that [`encode`] wrote.

@@ -127,7 +127,7 @@ impl Population {
                 let own = |(level, at): (Level, usize)| {
                     members.entry(level).or_insert_with(|| geography.members(level))[at].clone()
                 };
-                zone.map(own).unwrap_or_default()
+                zone.map_or_default(own)
             });
         }
         all

@@ -99,7 +99,7 @@ pub fn write_levels(batch: &Batch, levels: &Levels) -> Result<Stored> {
 
 fn read_levels(path: &Path) -> Result<Levels> {
     let kept: Vec<KeptLevel> = facts::read(path)?;
-    let system = kept.first().map(|it| it.system).unwrap_or_default();
+    let system = kept.first().map_or_default(|it| it.system);
     let named = |KeptLevel { role, name, label, plural, .. }| {
         Some((role.parse().ok()?, LevelName { name, label, plural }))
     };

@@ -140,8 +140,8 @@ impl ExclusionList {
             // A crash after the commit must neither leave a first list looking lost, nor a lost one looking whole.
             set_awaits_officer(instance, awaits_officer)?;
         }
-        let entries = postcard::to_stdvec(&self.entries)
-            .map_err(|cause| Error::fault_from(Code::F20, cause))?;
+        let entries =
+            postcard::to_vec(&self.entries).map_err(|cause| Error::fault_from(Code::F20, cause))?;
         let (applied, digest) = (&mut manifest.exclusions, file::digest(&entries));
         if digest != applied.edition.digest || stored.edition.number > applied.edition.number {
             let number = applied.edition.number.max(stored.edition.number) + 1;

@@ -78,9 +78,7 @@ impl Vault {
     pub fn by_consent(&self, period: Period) -> ByConsent {
         let month = period.to_string();
         let record = self.manifest.periods.get(&month);
-        record
-            .map(|record| ByConsent::of(record, self.manifest.lists.get(&month)))
-            .unwrap_or_default()
+        record.map_or_default(|record| ByConsent::of(record, self.manifest.lists.get(&month)))
     }
 
     pub(crate) fn uncounted(&self, period: Period, record: &PeriodRecord) -> Result<Uncounted> {

@@ -18,7 +18,7 @@ impl Draft {
     /// Columns that other files have too do not suffice: then the file's name, a radius or the words of levels must
     /// confirm it.
     pub(super) fn documented(&self) -> Option<Class> {
-        let file = self.paths.first().map(|it| plain(&super::name(it))).unwrap_or_default();
+        let file = self.paths.first().map_or_default(|it| plain(&super::name(it)));
         let named = |class: Class, name| class.column(name).and_then(|it| self.as_documented(it));
         let lacks = |name| Class::Events.column(name).and_then(|it| self.find(it)).is_none();
         let is_level = |word: &str| Level::ALL.iter().any(|it| it.name() == word.to_lowercase());

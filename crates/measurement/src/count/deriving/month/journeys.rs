@@ -82,9 +82,7 @@ impl Itinerary<'_> {
             let evenings =
                 journey.nights.filter_map(|morning| self.ground.days.get(morning.checked_sub(1)?));
             for evening in evenings.filter(|_| with_nights) {
-                let night = Dimension::LENGTH_OF_STAY
-                    .into_iter()
-                    .fold(row, |row, key| row.with(key, NO_LENGTH));
+                let night = Dimension::LENGTH_OF_STAY.map_or(row, |key| row.with(key, NO_LENGTH));
                 let night = night.with(Dimension::Day, evening.number).adding(1);
                 rows.extend(std::iter::repeat_n(night.pack(), journey.count));
             }
@@ -133,6 +131,6 @@ impl Itinerary<'_> {
         };
         let row =
             row.adding(nights).with(Dimension::Journey, nights > 0).with(Dimension::Day, NO_DAY);
-        Dimension::LENGTH_OF_STAY.into_iter().fold(row, |row, key| row.banded(key, nights))
+        Dimension::LENGTH_OF_STAY.map_or(row, |key| row.banded(key, nights))
     }
 }

@@ -105,7 +105,7 @@ pub(super) fn all(drawn: &Drawn<'_>, home: Dimension) -> Vec<Place> {
             all.push(Place {
                 total,
                 parts,
-                from_homes: by_home.map(|it| passed(it, home)).unwrap_or_default(),
+                from_homes: by_home.map_or_default(|it| passed(it, home)),
                 homes,
                 cut: drawn.tables[table].mechanism.cut(),
                 is_with_bases: rows == PresentIn,

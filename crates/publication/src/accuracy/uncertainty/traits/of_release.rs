@@ -11,7 +11,7 @@ impl ReleaseErrors {
     #[must_use]
     pub fn of(manifest: &Manifest) -> Option<Self> {
         let (inference, facts) = (manifest.inference.as_ref()?, manifest.facts());
-        let web = facts.web_method().map(|method| WebError::of(&method)).unwrap_or_default();
+        let web = facts.web_method().map_or_default(|method| WebError::of(&method));
         Some(Self {
             model: facts.error_model()?,
             view: inference.view,

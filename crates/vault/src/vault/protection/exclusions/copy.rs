@@ -25,7 +25,7 @@ pub(super) fn write(
     record: &PeopleRecord,
     edition: u64,
 ) -> Result<Stored> {
-    let bytes = postcard::to_stdvec(record).map_err(|cause| Error::fault_from(Code::F20, cause))?;
+    let bytes = postcard::to_vec(record).map_err(|cause| Error::fault_from(Code::F20, cause))?;
     let (stem, keys) = (format!("objectors-{edition}"), TableKeys::of_objectors(instance)?);
     let mut writer = TableWriter::stage(batch, &stem, &[("record", DataType::Binary)], &keys)?;
     for row in bytes.chunks(ROW_BYTES) {
