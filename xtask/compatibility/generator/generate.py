@@ -51,7 +51,7 @@ def write(crates: dict[str, Json], module: Path) -> None:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("built", type=Path, help="the libraries of a build of this version: target/debug/deps")
+    parser.add_argument("built", type=Path, help="the folder of a build of this version: target/debug")
     parser.add_argument("module", type=Path, help="the record to extend: xtask/compatibility/src/released")
     arguments = parser.parse_args()
     workspace = Workspace(arguments.built)

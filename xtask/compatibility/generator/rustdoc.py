@@ -12,8 +12,8 @@ from typing import Any
 
 Json = Any
 
-# The version of rustdoc's JSON that the generator understands, that of Rust 1.95.
-FORMAT_VERSION = 57
+# The version of rustdoc's JSON that the generator understands, that of Rust 1.100.
+FORMAT_VERSION = 61
 
 # The crates for tests and tasks, and `estimator`, which is hidden as a whole.
 NOT_PROMISED = {"accuracy", "compatibility", "estimator", "fuzzer", "peers", "rehearsal", "testkit"}
@@ -30,11 +30,12 @@ def library_of(package: Json) -> Json:
 
 
 class Workspace:
-    """The workspace in the current folder, and the folder `deps` of its build."""
+    """The workspace in the current folder, and the folder of its build."""
 
     def __init__(self, built: Path) -> None:
         metadata = json.loads(output("cargo", "metadata", "--format-version=1", "--filter-platform=host-tuple"))
         self.built = built
+        self.search_paths = [f"-Ldependency={folder}" for folder in built.glob("build/*/*/out")]
         self.packages = {it["id"]: it for it in metadata["packages"]}
         self.dependencies = {it["id"]: it["deps"] for it in metadata["resolve"]["nodes"]}
         members = [self.packages[it] for it in metadata["workspace_members"]]
@@ -45,10 +46,12 @@ class Workspace:
         """The compiled libraries of a package, the newest first."""
         library = library_of(package)
         ending = "so" if "proc-macro" in library["kind"] else "rlib"
-        files = list(self.built.glob(f"lib{library['name']}-*.{ending}"))
+        files = list(self.built.glob(f"build/{package['name']}/*/out/lib{library['name']}*.{ending}"))
         if package["source"]:
             # Several versions may share the name; the file of prerequisites tells them apart.
-            files = [it for it in files if library["src_path"] in (self.built / f"{it.stem[3:]}.d").read_text()]
+            files = [it for it in files if library["src_path"] in it.with_name(f"{it.stem[3:]}.d").read_text()]
+        # Most libraries keep what rustdoc needs in a file of metadata beside them.
+        files = [it.with_suffix(".rmeta") if it.with_suffix(".rmeta").exists() else it for it in files]
         return sorted(files, key=lambda it: it.stat().st_mtime, reverse=True)
 
     def describe(self, package: Json) -> Json:
@@ -65,7 +68,7 @@ class Workspace:
         library = library_of(package)
         crate = [library["src_path"], f"--crate-name={library['name']}", f"--edition={library['edition']}"]
         as_json = ["--crate-type=lib", "--cap-lints=allow", "-Zunstable-options", "--output-format=json", "--output=-"]
-        description = json.loads(output("rustdoc", *crate, *as_json, f"-Ldependency={self.built}", *externs))
+        description = json.loads(output("rustdoc", *crate, *as_json, *self.search_paths, *externs))
         if description["format_version"] != FORMAT_VERSION:
             raise SystemExit(f"rustdoc writes format {description['format_version']}, and not {FORMAT_VERSION}")
         return description

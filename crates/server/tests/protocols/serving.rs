@@ -55,8 +55,11 @@ pub fn either<T>(built_in: T, postgresql: T) -> T {
 /// What computes statements for a server. Only the built `quorate` can supervise a PostgreSQL.
 fn computers() -> (Launch, Option<Programs>) {
     let Some(programs) = postgresql() else { return (workers(), None) };
-    let program = std::env::current_exe().unwrap().parent().unwrap().with_file_name("quorate");
-    assert!(program.exists(), "build `quorate` too, with `cargo test --workspace`");
+    // Cargo keeps a test program some folders below the programs of the same build.
+    let test = std::env::current_exe().unwrap();
+    let program = test.ancestors().map(|folder| folder.join("quorate")).find(|path| path.is_file());
+    assert!(program.is_some(), "build `quorate` too, with `cargo test --workspace`");
+    let program = program.unwrap();
     (Launch { program, arguments: vec!["compute".to_owned()] }, Some(programs))
 }
 
@@ -329,8 +332,10 @@ impl Serving {
 
 /// A certificate of its own for `localhost`, and a client that trusts it.
 pub fn tls() -> (Tls, TlsConnector) {
-    let rcgen::CertifiedKey { cert, signing_key } =
-        rcgen::generate_simple_self_signed(["localhost".to_owned()]).unwrap();
+    // The signature's hash is also the one with which a login is bound to the certificate.
+    let signing_key = rcgen::KeyPair::generate_for(&rcgen::PKCS_ECDSA_P256_SHA256).unwrap();
+    let names = rcgen::CertificateParams::new(["localhost".to_owned()]).unwrap();
+    let cert = names.self_signed(&signing_key).unwrap();
     let tls = Tls::new(cert.pem().into_bytes(), signing_key.serialize_pem().as_bytes()).unwrap();
     let mut trusted = RootCertStore::empty();
     trusted.add(cert.der().clone()).unwrap();
