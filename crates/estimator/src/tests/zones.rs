@@ -86,7 +86,8 @@ fn a_zones_visitors_by_length_of_stay_lack_its_residents_and_those_who_pass() {
 #[test]
 fn zones_do_not_add_up_to_the_total_of_a_month_that_has_no_districts() {
     let release = Release::new("zone_footfall", "2026-10", "1-7");
-    let release = release.with(&[(D::Zone, &["Centre", "County"])], &["rows"], |_| 10_000.0);
+    let release =
+        release.with(&[(D::Zone, &["Centre", "County"])], &["rows", "average_day"], |_| 10_000.0);
     let operator = Operator::of([release]);
     let (estimator, total) =
         (crate::Estimator::new(&operator).unwrap(), Request::new(&crate::measure::VISITS));

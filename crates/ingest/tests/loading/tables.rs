@@ -50,6 +50,7 @@ fn with_layout(layout: &str, text: &str) -> World {
     world
 }
 
+#[track_caller]
 fn refused(world: &World, words: &str) {
     let error = world.ingest().unwrap_err().to_string();
     assert!(error.contains(words) && !error.contains("4477009"), "{error}");
@@ -139,9 +140,10 @@ fn a_workbook_that_could_lose_objections_is_refused() {
     }
     zip.finish().unwrap();
     refused(&world, "it is damaged");
-    // The size of the first part, in the archive's directory.
+    // The size of the first part, in its header and in the archive's directory.
     let mut bytes = fs::read(&path).unwrap();
     let entry = bytes.windows(4).position(|it| it == b"PK\x01\x02").unwrap();
+    bytes[25] = 0x40;
     bytes[entry + 27] = 0x40;
     fs::write(&path, bytes).unwrap();
     refused(&world, "unpacks to more than 256 MB");

@@ -301,7 +301,7 @@ fn derived_stays_are_encrypted_follow_objections_and_lose_only_the_erased() {
         shelved(&operator).into_iter().map(|it| (fs::read(&it).unwrap(), it)).collect()
     };
     let prepared = written();
-    assert!(prepared.len() == 10 && prepared.iter().all(|(bytes, _)| bytes.starts_with(b"QENC1")));
+    assert!(prepared.len() == 11 && prepared.iter().all(|(bytes, _)| bytes.starts_with(b"QENC1")));
     assert!(
         shelved(&operator)
             .iter()
@@ -316,7 +316,7 @@ fn derived_stays_are_encrypted_follow_objections_and_lose_only_the_erased() {
 
     leave_out(&operator.instance, "silent-000777", Request::Erase, &SystemClock).unwrap();
     let (copied, vault) = (written(), Vault::open(&operator.instance).unwrap());
-    assert!(copied.len() == 10 && prepared.iter().all(|(_, file)| !file.exists()));
+    assert!(copied.len() == 11 && prepared.iter().all(|(_, file)| !file.exists()));
     let (gone, keys) =
         (vault.snapshot(october()).unwrap().excluded, vault.stay_key(october()).unwrap().unwrap());
     assert_eq!(gone.len(), 501);
@@ -326,7 +326,7 @@ fn derived_stays_are_encrypted_follow_objections_and_lose_only_the_erased() {
         assert!(persons.iter().all(|it| gone.binary_search(it).is_err()));
         filled += usize::from(!persons.is_empty());
     }
-    assert_eq!(filled, 10, "stays and trips of five days");
+    assert_eq!(filled, 11, "stays and trips of five days, and the placements");
     assert!((950..1_050).contains(&people("08")));
     assert!(written() == copied, "nothing was derived again");
 }

@@ -24,7 +24,7 @@ rows = ["present_in", "day"]
 contribution_bound = 12
 quality_rho = "0.01"
 delta = "1e-12"
-tables = [{ name = "district_day", rho = "0.05", rows_rho = "0.3" }]
+tables = [{ name = "district_day", rho = "0.05", rows_rho = "0.28" }]
 [[family]]
 rows = ["present_lad", "hour", "day_type"]
 contribution_bound = 10

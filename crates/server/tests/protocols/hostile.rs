@@ -179,8 +179,8 @@ fn what_comes_before_tls_is_nobodys() {
             socket.write_all(&asks).await.unwrap();
             assert_eq!(socket.read_u8().await.unwrap(), b'S');
             let name = "localhost".try_into().unwrap();
-            let mut socket = connector.connect(name, socket).await.unwrap();
-            // Either may be too late.
+            let mut socket = connector.connect(name, socket).await.ok()?;
+            // The server may hang up before the handshake or after it.
             drop(socket.write_all(&startup(&[("user", "analyst")])).await);
             socket.read_u8().await.ok()
         })

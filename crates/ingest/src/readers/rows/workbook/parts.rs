@@ -41,7 +41,7 @@ impl<'bytes> CheckedParts<'bytes> {
         }
         // A part may be longer than it says, but then no more of it is read.
         entry.take(size + 1).read_to_end(&mut part)?;
-        if u64::try_from(part.len()) != Ok(size) || overstates(&part) {
+        if u64::try_from(part.len()) != Ok(size) {
             return Err(io::ErrorKind::InvalidData.into());
         }
         Ok(())
@@ -63,14 +63,4 @@ impl Seek for CheckedParts<'_> {
     fn seek(&mut self, to: SeekFrom) -> io::Result<u64> {
         self.bytes.seek(to)
     }
-}
-
-/// Whether a part announces more texts than it has bytes: the library would reserve memory for them all.
-fn overstates(part: &[u8]) -> bool {
-    memchr::memmem::find_iter(part, b"uniqueCount").any(|at| {
-        let after = part[at + 11..].iter().skip_while(|it| b"=\"'+ \t\r\n".contains(it));
-        let digits: String =
-            after.take_while(|it| it.is_ascii_digit()).map(|it| char::from(*it)).collect();
-        !digits.is_empty() && !digits.parse().is_ok_and(|it: usize| it <= part.len())
-    })
 }
