@@ -58,6 +58,7 @@ export class Instance {
         this.run(["ingest", path.join(world, "raw")]);
       }
       this.run(["zones", "add", "centre", "--circle", "53.578,-2.429,2500", "--snap"]);
+      this.edit("policy/displacement.toml", [/^places = \[\]/m, 'places = ["BL1"]']);
       const products = this.list(this.products(), 0.48);
       this.approve();
       for (const month of MONTHS) {
@@ -93,7 +94,9 @@ export class Instance {
     const prices = products.flatMap(it => fs.readFileSync(path.join(this.data, file(it)), "utf8").match(price));
     const factor = rho / prices.reduce((sum, it) => sum + Number(it), 0);
     for (const product of products) {
-      this.edit(file(product), [price, it => (it * factor).toFixed(6)], [/^(every|starts) = .*\n/gm, ""], [/(?<=delta = ")[\de.-]+/g, "1e-13"]);
+      // The policy limits the price of each table of `displacement`.
+      const scale = product === "displacement" ? Math.min(factor, 1) : factor;
+      this.edit(file(product), [price, it => (it * scale).toFixed(6)], [/^(every|starts) = .*\n/gm, ""], [/(?<=delta = ")[\de.-]+/g, "1e-13"]);
       this.edit("policy/policy.toml", [new RegExp(`^${product} = .*\n`, "m"), ""], ["\n[products]\n", `$&${product} = "${product}.toml"\n`]);
     }
     return products;

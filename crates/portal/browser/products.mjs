@@ -12,11 +12,12 @@ instance.simulate();
 const port = await freePort(), stop = await instance.serve(port), browser = await launch();
 const page = await signIn(await visitor(browser, `http://127.0.0.1:${port}`), "bea");
 
-/** The first number of the page is in the release's own `weighted.csv`, or else `data.csv`, in the row that the page's CSV link names. */
+/** The first row's released number, which follows its estimate if it has one, is in the release's own `weighted.csv`, or else `data.csv`, in the row that the page's CSV link names. */
 async function isInTheFile(rows, address) {
   const shown = page.locator("#rows tbody tr:has(td.number:not(.soft))").first();
   if (!await shown.count()) return false;
   const numbers = (await shown.locator("td.number").allTextContents()).join(" ").replace(/[,*]/g, "").match(/\d+/g);
+  if (await shown.locator("td.number:not(.soft) .hint").count()) numbers.splice(0, numbers.length - 3);
   const { table, measure, by, ...keys } = Object.fromEntries(new URL(await page.locator('a[href*="rows.csv"]').evaluate(it => it.href)).searchParams);
   delete keys.month;
   const own = rows.filter(row => row.level === table && Object.entries(keys).every(([key, code]) => row[key] === code));

@@ -7,8 +7,9 @@ import { cell, sum } from "./questions-places.mjs";
 /** The postcode sector of the stadium, and the districts within 2 km of it. */
 const VENUE = "LU3 2", AROUND = ["LU3", "LU4"];
 
-async function runStatement({ page, enter }, sql) {
+async function runStatement({ page, enter }, sql, { countsCustomers = false } = {}) {
   await enter("Enter as analyst");
+  if (countsCustomers) await page.getByLabel("Questions estimate all adults").uncheck();
   await page.getByLabel("Statement").fill(sql);
   await press(page, "Run or show prices");
 }
@@ -53,7 +54,7 @@ export const questions = {
 
   // Can I order a new cut, and learn beforehand whether it will be usable?
   async S4(demo) {
-    await runStatement(demo, "SELECT district, COUNT(DISTINCT subscriber_id) AS people FROM subscriber\nWHERE gender = 'F' AND age_band IN ('18-24', '25-34') GROUP BY district");
+    await runStatement(demo, "SELECT district, COUNT(DISTINCT subscriber_id) AS people FROM subscriber\nWHERE gender = 'F' AND age_band IN ('18-24', '25-34') GROUP BY district", { countsCustomers: true });
     const { page } = demo, offer = page.locator("form tr", { hasText: "± 200 people" });
     const expected = (await demo.figure(offer.locator("td").last())).value;
     await demo.check("prices");
@@ -65,7 +66,7 @@ export const questions = {
     assert(Math.abs(100 * rows.length / 7 - expected) <= 20, `${rows.length} of 7 districts, but ${expected} % were expected`);
     for (const { district, people, people_lo, people_hi } of rows) {
       const women = addresses.filter(it => it.district === district && it.gender === "F" && ["18-24", "25-34"].includes(it.age_band));
-      assert(people_hi - people <= 205);
+      assert(people_hi - people <= 205, `${district}: ${people} up to ${people_hi}`);
       demo.holds({ value: Number(people), lo: Number(people_lo), hi: Number(people_hi) }, sum(women, "customers"));
     }
     return `${expected} % of groups expected, and ${rows.length} of 7 published at the promised accuracy`;

@@ -33,7 +33,7 @@ async function build(demo, role, choices) {
 async function pay(demo, name, { isMostAccurate = false } = {}) {
   const { page } = demo;
   if (await page.locator("#answered").count()) return "free, as it was asked before";
-  if (isMostAccurate) await page.locator("#offer").getByRole("radio").first().check();
+  if (isMostAccurate) await page.locator("#offer").getByRole("radio", { disabled: false }).first().check();
   const price = await page.locator("#offer tr:has(:checked) td").last().innerText();
   await demo.check(name);
   await press(page, "Ask at this price");

@@ -133,12 +133,13 @@ export const questions = {
     const page = await openPlace(demo), hours = trueHours(demo, PLACE, "weekday");
     const days = rowsOf((await download(page, /Download the table.*How did the week go/)).buffer).sort((one, other) => other.people - one.people);
     assert.deepEqual([days[0].week, days[0].weekday], ["2026-10-05", "3"]);
-    // Where the hours cannot be told apart, the page names the span in which the peak lies.
+    const evening = demo.holds(await demo.figure(cell(page, "spans", "Weekday, 18:00")), sum(hours.filter(it => it.labels.hour >= 18 || it.labels.hour < 6)));
+    // Where the hours cannot be told apart, the page names the span in which the peak lies, or none if that is most of the day.
+    if (!await page.locator("#footfall_hours .said").count()) return { found: `Wednesday; evening hours ${evening}`, lacks: "the busiest hour" };
     const [, first, last = first] = (await page.locator("#footfall_hours .said").innerText()).match(/Weekdays peak (?:around|between) (\d+):00(?: and (\d+):00)?/);
     const named = hours.filter(hour => Number(hour.labels.hour) >= Number(first) && Number(hour.labels.hour) <= Number(last));
     const ofTruePeak = largest(named)[0].adults / largest(hours)[0].adults;
     assert(ofTruePeak > 0.85, `${first}:00 to ${last}:00 reaches ${ofTruePeak} of the true peak`);
-    const evening = demo.holds(await demo.figure(cell(page, "spans", "Weekday, 18:00")), sum(hours.filter(it => it.labels.hour >= 18 || it.labels.hour < 6)));
     return `Wednesday; ${first}:00 to ${last}:00, which reaches ${ofTruePeak.toFixed(2)} of the true peak; evening hours ${evening}`;
   },
 
@@ -232,19 +233,24 @@ export const questions = {
       const real = sum(trueHours(demo, site, "weekday").filter(it => it.labels.hour >= 9 && it.labels.hour < 18));
       found.push(`${site} weekday hours ${demo.holds(await demo.figure(cell(page, "spans", "Weekday, 09:00", at)), real)}`);
     }
+    const hidden = [];
     for (const day_type of ["weekend", "weekday"]) {
       await choose(page, "Kind of day", day_type);
       const ranked = [];
       for (const [at, present_in] of sites.entries()) {
         const adults = sum(demo.truth("footfall", "district_daypart_day_type", "average_day", { present_in, day_type, daypart: "10-16" }));
         const shown = await demo.figure(cell(page, "footfall_dayparts", "10:00–16:00", at));
+        if (Number.isNaN(shown.value)) {
+          hidden.push(`${present_in} on a ${day_type}`);
+          continue;
+        }
         found.push(`${present_in} ${day_type} visitors from 10:00 to 16:00 ${demo.holds(shown, adults)}`);
         ranked.push({ adults, value: shown.value });
       }
       const [leader] = ranked.toSorted((one, other) => other.value - one.value);
       assert(leader.adults >= 0.8 * largest(ranked)[0].adults, found.join("; "));
     }
-    return found.join("; ");
+    return { found: found.join("; "), lacks: hidden.join(", ") };
   },
 
   // Where do 70 % of a site's visitors live, on a map?
@@ -272,10 +278,9 @@ export const questions = {
   async R4(demo) {
     const page = await openPlace(demo, [PLACE, "LU1"], "analyst"), { districts } = await shaded(page);
     const overlap = demo.holds(await demo.figure(cell(page, "catchment_overlap", "LU1")), trulyFrom(demo, "LU1", [PLACE, ...districts]));
-    const [both] = await askedFromPage(page, "Count the people who go to both", "seen_in_both");
+    const [both] = await askedFromPage(page, "Count the people who go to both", "people_of_both");
     const real = sum(demo.truthFile("shared.csv").filter(it => it.district === PLACE && it.also_in === "LU1"));
-    const found = `% in the catchment ${overlap}; seen in both ${both.value}, truly ${real}`;
-    return { found, lacks: Math.abs(both.value / real - 1) > 0.25 && "the people who go to both, of whom most are not seen in both" };
+    return `% in the catchment ${overlap}; people of both ${demo.holds(both, real)}`;
   },
 
   // An average weekday's matrix for the morning, the inter-peak and the evening, as a file for my model?

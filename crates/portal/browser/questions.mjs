@@ -15,7 +15,8 @@ const { origin, stop } = await startDemo(program, ["--dir", folder, ...options.f
 const browser = await launch();
 
 // Several roles may ask the same question, and then all must get their answer.
-const modules = fs.readdirSync(import.meta.dirname).filter(it => /^questions-.*\.mjs$/.test(it)).sort();
+// The media planner comes last, because one of those questions takes most of the budget that is left.
+const modules = ["analyst", "places", "resale", "media"].map(role => `questions-${role}.mjs`);
 const questions = (await Promise.all(modules.map(it => import(`./${it}`)))).flatMap(it => Object.entries(it.questions));
 
 const truthFile = (name, operator = "operator") => rowsOf(fs.readFileSync(path.join(folder, operator, "truth", name)));

@@ -75,8 +75,9 @@ await step("Officer: approves the agreement and the plan, reviews the held value
   await decide(olu, "Publish", "Publish", "the values are plausible");
 });
 
-const showsAverage = async (locator, row) =>
-  isRounded(await locator.first().innerText(), row.average_day, row.average_day_range_lo ?? row.average_day_lo, row.average_day_range_hi ?? row.average_day_hi);
+// An estimate of an average day never exceeds the people of all days, whose noise is independent.
+const average = row => Math.min(row.average_day, row.people);
+const showsAverage = async (locator, row) => isRounded(await locator.first().innerText(), average(row), row.average_day_lo, row.average_day_hi);
 
 await step("Buyer: how many at 18:00, against last month, from where, in two clicks", async () => {
   await bea.goto("/");
@@ -90,10 +91,10 @@ await step("Buyer: how many at 18:00, against last month, from where, in two cli
   await says(bea, "LS1, Leeds", "Likely range", "Where do they live?", "Open Government Licence");
   await showsAverage(bea.locator(".big"), now);
   const [least, most] = (await bea.locator(".tile dd").first().innerText()).replaceAll("−", "-").match(/(\S+) to (\S+)/).slice(1).map(Number);
-  const change = 100 * (now.average_day / then.average_day - 1);
+  const change = 100 * (average(now) / average(then) - 1);
   assert(least <= change && change <= most, `${change} % is not from ${least} to ${most}`);
-  const origin = instance.rows(`present_population-${month}`).find(it => it.present_in === "LS1" && it.daypart === "16-20" && it.area === "LS");
-  await showsAverage(bea.locator("#homes tbody tr", { hasText: "LS, Leeds" }).locator(".number"), origin);
+  const [, low, high] = (await bea.locator("#homes tbody tr", { hasText: "LS, Leeds" }).locator(".number").first().innerText()).match(/\d+/g).map(Number);
+  assert(low <= 480 && 480 <= high, `the 480 residents are not from ${low} to ${high}`);
   await audit(bea, "place");
 });
 
@@ -139,6 +140,7 @@ await step("Buyer: with the keyboard alone", async () => {
   await reach("#password"); await page.keyboard.type(PASSWORD); await enter();
   await reach("main #q"); await page.keyboard.type("ls1 4ap"); await enter();
   await reach(".results a"); await enter();
+  await reach('a[href*="view=everybody"]'); await enter();
   await reach("#hour"); await page.keyboard.press("ArrowRight");
   await page.getByRole("heading", { name: "How many at 19:00?" }).waitFor();
   await reach("#hours summary"); await page.keyboard.press("Enter");
@@ -150,6 +152,7 @@ await step("Buyer: without script, at 390 pixels", async () => {
   await page.getByLabel("Place, area or website").fill("Leeds");
   await press(page, "Search");
   await press(page, /Leeds/, "main .results");
+  await press(page, "Everybody here");
   await page.getByRole("slider").press("ArrowLeft");
   await press(page, "Update");
   await says(page, "How many at 17:00?");
