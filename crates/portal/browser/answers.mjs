@@ -64,7 +64,7 @@ async function savesEachTable(page) {
     const figures = await page.locator(`#${id} th.index`).count() ? "td:not(:last-child)" : "td";
     const shown = (await page.locator(`#${id} tbody ${figures}`).allTextContents()).map(it => parseFloat(it.replaceAll(",", ""))).filter(Number.isFinite);
     // A panel that has only lower bounds prints no estimate.
-    if (!shown.length && !saved.range_high) continue;
+    if (!shown.length && (await page.locator(`#${id} tbody`).textContent()).includes("at least")) continue;
     isRounded(String(Math.max(...shown)), saved[column], saved.range_low, saved.range_high || saved.interval_high);
   }
   return panels.length;

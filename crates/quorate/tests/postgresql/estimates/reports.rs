@@ -69,6 +69,13 @@ fn shown_on(page: &Value) -> Vec<Shown> {
     all
 }
 
+/// Whether a page's figure is the estimate, with its range, less a share of at most 2 %: as far as noise parts two wholes.
+fn is_scaled_down(figure: &Value, estimate: &Value) -> bool {
+    let share = |end: usize, key: &str| Some(figure[end].as_f64()? / estimate[key].as_f64()?);
+    let shares = share(0, "value").zip(share(2, "high"));
+    shares.is_some_and(|(value, high)| (0.98..1.0).contains(&value) && (value - high).abs() < 1e-4)
+}
+
 /// Asks over HTTP for some figures of each table of each page; returns the measures that were compared.
 pub fn have_the_numbers_of_the_route(data: &Path, serving: &Serving) -> BTreeSet<String> {
     let (mut random, mut compared) = (fastrand::Rng::with_seed(3), BTreeSet::new());
@@ -105,6 +112,13 @@ pub fn have_the_numbers_of_the_route(data: &Path, serving: &Serving) -> BTreeSet
                         end(sized["low"].as_f64()) <= scale * end(figure[2].as_f64()),
                         "{figure} and {answer}"
                     );
+                    continue;
+                }
+                // A page is held within its own release's whole, also where a reader has a larger one from another product.
+                let whole = format!("measure={measure}&period={}", text(&page["period"]));
+                if is_scaled_down(&figure, &answer["estimates"][0])
+                    && get(serving, "olga", &whole, JSON).json()["releases"] != answer["releases"]
+                {
                     continue;
                 }
                 for (end, key) in ["value", "low", "high"].into_iter().enumerate() {
