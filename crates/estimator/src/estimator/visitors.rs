@@ -19,7 +19,7 @@ use super::ratios::{Rest, unguarded_percentages};
 use super::{Estimator, Layout};
 use crate::correction::Correction;
 use crate::estimate::{Answer, Estimate};
-use crate::measure::{PEOPLE, RESIDENTS, Residents, Unit, VISITORS};
+use crate::measure::{Measure, PEOPLE, RESIDENTS, Residents, Unit, VISITORS};
 use crate::request::{Request, When};
 
 /// A table that divides the people of each place by one key.
@@ -76,7 +76,7 @@ pub(super) fn keep_segments_of_measure(
 
 impl Layout<'_> {
     /// Whether a request would get other figures from a reader who also had the tables that are `absent`: those of a
-    /// better product, or the totals to which its visitors are scaled.
+    /// better product, the totals to which its visitors are scaled, or the people of a place that it pairs with itself.
     pub(crate) fn gives_way_to(
         &self,
         request: &Request,
@@ -100,8 +100,13 @@ impl Layout<'_> {
                 VISITORS.counted().readings.iter().filter(|reading| reading.needs.is_empty());
             totals.any(|reading| is_absent(reading.product, &[place_key]))
         };
+        let lacks_whole = |whole: &Measure| {
+            let has_table = |product| whole.subjects.iter().any(|key| is_absent(product, &[*key]));
+            whole.counted().readings.iter().any(|reading| has_table(reading.product))
+        };
         better.any(|reading| reading.fits(self.keys()) && is_absent(reading.product, self.keys()))
             || scaled.is_some_and(lacks_totals)
+            || self.is_of_pairs() && request.measure.counted().within.is_some_and(lacks_whole)
     }
 
     /// The position of its district or zone, if it has the people of these, whole or by age and gender.

@@ -232,6 +232,19 @@ fn a_place_beside_itself_has_its_people_and_says_why() {
 }
 
 #[test]
+fn a_report_of_pairs_gives_no_second_estimate_of_a_places_people() {
+    let pairs = [PLACES, (D::AlsoIn, &DISTRICTS)];
+    let release = Release::new("cross_visit", "2026-10", "1-14").with(&pairs, &[], |_| 9_000.0);
+    let operator = Operator::of([release]).modelled();
+    let request = Request::new(&SHARED_PEOPLE).by(D::PresentIn).by(D::AlsoIn);
+    let layouts = Estimator::new(&operator).unwrap().choose(&request, None).unwrap();
+    // The report knows only its own release, while the operator also publishes the people of each district.
+    let has_visitors = |product: &str, keys: &[D]| product == "visitors" && keys == [D::PresentIn];
+    assert!(layouts[0].gives_way_to(&request, &has_visitors));
+    assert!(!layouts[0].gives_way_to(&request, &|_, _| false));
+}
+
+#[test]
 fn shares_add_up_and_indexes_average_100() {
     let mut checked = 0;
     for operator in [contradictory(4), contradictory(5)] {
