@@ -140,6 +140,14 @@ pub struct Clock {
     readings: Vec<f32>,
 }
 
+/// A position among the readings of a [`Clock`].
+#[derive(Clone, Copy)]
+pub struct Moment {
+    step: usize,
+    /// How far it lies into that step, from 0 to 1.
+    within: f32,
+}
+
 /// The steps of a usual day.
 pub const DAY_STEPS: usize = 288;
 
@@ -157,30 +165,33 @@ impl Clock {
         Self { readings }
     }
 
-    /// The position of a minute among the readings, and how far it lies into that step.
+    /// Where a minute lies among the readings of any clock of the same calendar.
     #[inline]
-    fn locate(&self, minute: f32) -> (usize, f32) {
+    pub fn moment(&self, minute: f32) -> Moment {
         let steps = (minute / f32::from(STEP_MINUTES) + float(DAY_STEPS)).max(0.0);
         let step = floor(steps).min(self.readings.len() - 2);
-        (step, (steps - float(step)).min(1.0))
+        Moment { step, within: (steps - float(step)).min(1.0) }
+    }
+
+    #[inline]
+    pub fn reading_at(&self, moment: Moment) -> f32 {
+        self.readings[moment.step] + moment.within * self.pace_at(moment)
+    }
+
+    #[inline]
+    pub fn pace_at(&self, moment: Moment) -> f32 {
+        self.readings[moment.step + 1] - self.readings[moment.step]
     }
 
     #[inline]
     fn reading(&self, minute: f32) -> f32 {
-        let (step, within) = self.locate(minute);
-        self.readings[step] + within * (self.readings[step + 1] - self.readings[step])
+        self.reading_at(self.moment(minute))
     }
 
     /// How far it advances between two minutes.
     #[inline]
     pub fn elapsed(&self, [from, to]: [f32; 2]) -> f32 {
         self.reading(to) - self.reading(from)
-    }
-
-    #[inline]
-    pub fn pace(&self, minute: f32) -> f32 {
-        let (step, _) = self.locate(minute);
-        self.readings[step + 1] - self.readings[step]
     }
 
     /// The minute at which a `share` of the activity between two minutes has passed.

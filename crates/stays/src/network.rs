@@ -55,17 +55,15 @@ impl Antenna {
         Self { middle, spacing_m, area, mast: None, district: 0, beyond_m: metres }
     }
 
-    /// The square of the way to another antenna.
+    /// The square of the way to another antenna: that of the straight distance, unless one lies beyond the network.
     #[inline]
     pub fn squared_distance(&self, other: &Self) -> f32 {
-        squared_way(self.middle.squared_distance(other.middle), [self.beyond_m, other.beyond_m])
+        if self.beyond_m + other.beyond_m > 0.0 {
+            (self.beyond_m - other.beyond_m).powi(2)
+        } else {
+            self.middle.squared_distance(other.middle)
+        }
     }
-}
-
-/// The square of the way between two antennas: that of the `straight` distance, unless one lies beyond the network.
-#[inline]
-pub fn squared_way(straight: f32, [from_m, to_m]: [f32; 2]) -> f32 {
-    if from_m + to_m > 0.0 { (from_m - to_m).powi(2) } else { straight }
 }
 
 /// An antenna that may serve a place which another one leads.

@@ -11,16 +11,16 @@
 /// Multiples of this spread evenly from 0 to 1, whatever their number.
 pub const GOLDEN_RATIO: f32 = 0.618_034;
 
-/// A count as a float.
+/// A count below 2³² as a float. Processors convert 32 bits in one instruction, and 64 unsigned ones in ten.
 #[inline]
 pub fn float(count: usize) -> f32 {
-    count as f32
+    count as u32 as f32
 }
 
-/// The whole part of a number; zero for a negative one.
+/// The whole part of a number below 2³²; zero for a negative one.
 #[inline]
 pub fn floor(value: f32) -> usize {
-    value as usize
+    value as u32 as usize
 }
 
 /// A number as a position in a list.
@@ -76,14 +76,13 @@ impl Dice {
 /// The position that a `uniform` number draws from a list of weights.
 #[inline]
 pub fn draw(weights: &[f32], uniform: f32) -> usize {
-    let mut left = uniform * weights.iter().sum::<f32>();
-    for (position, weight) in weights.iter().enumerate() {
+    let (mut left, mut passed) = (uniform * weights.iter().sum::<f32>(), 0);
+    // Leaving the loop at the drawn position would be a branch that no processor predicts.
+    for weight in weights {
         left -= weight;
-        if left < 0.0 {
-            return position;
-        }
+        passed += usize::from(left >= 0.0);
     }
-    greatest(weights)
+    if left < 0.0 { passed } else { greatest(weights) }
 }
 
 /// The position of the first greatest weight.

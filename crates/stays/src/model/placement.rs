@@ -7,6 +7,7 @@
 //! has a second word for its sightings, since it may begin before them and end after them.
 
 use crate::geometry::Position;
+use crate::model::home::Home;
 use crate::numbers::{float, floor, index, number};
 use crate::parameters::STEP_MINUTES;
 
@@ -39,6 +40,26 @@ pub struct Placement {
     pub places: Vec<SampledPlace>,
     /// In order of time.
     pub spans: Vec<Span>,
+}
+
+impl Home {
+    /// Its packed form, for a caller who keeps it beside the placement.
+    #[must_use]
+    pub fn pack(&self) -> [u64; 3] {
+        let [x, y, z] = self.position.unwrap_or_default().0.map(f32::to_bits);
+        let [has_position, is_at_address, is_firm] =
+            [self.position.is_some(), self.is_at_address, self.is_firm].map(u32::from);
+        [[self.antenna, has_position | is_at_address << 1 | is_firm << 2], [x, y], [z, 0]].map(join)
+    }
+
+    /// The home that [`Self::pack`] gave these words for.
+    #[must_use]
+    pub fn unpack(words: [u64; 3]) -> Self {
+        let [[antenna, flags], [x, y], [z, _]] = words.map(split);
+        let [has_position, is_at_address, is_firm] = [1, 2, 4].map(|flag| flags & flag != 0);
+        let position = has_position.then(|| Position([x, y, z].map(f32::from_bits)));
+        Self { antenna, position, is_at_address, is_firm }
+    }
 }
 
 impl Placement {
@@ -140,5 +161,19 @@ mod tests {
         assert_eq!(unpacked.unpack(&words).map(|()| &unpacked), Some(&placement));
         assert_eq!(unpacked.unpack(&words[..words.len() - 1]), None);
         assert_eq!(unpacked.unpack(&[]), None);
+    }
+
+    #[test]
+    fn packing_keeps_every_kind_of_home() {
+        for flags in 0..8 {
+            let position = (flags & 1 != 0).then(|| Position::new(51.9, -0.4));
+            let home = Home {
+                antenna: u32::MAX - flags,
+                position,
+                is_at_address: flags & 2 != 0,
+                is_firm: flags & 4 != 0,
+            };
+            assert_eq!(Home::unpack(home.pack()), home);
+        }
     }
 }

@@ -6,13 +6,17 @@
 //!
 //! 1. Each night gets an observation without an antenna, at 03:00, so that a silent phone can go home.
 //! 2. Each antenna of the person leads one possible place, which may use the antennas around it (`counts`).
-//! 3. Each day's places are drawn given the counts of all other days (`filter`): blocked Gibbs sampling.
+//! 3. Each day's places are drawn given the counts of all other days (`filter`, `transition`): blocked Gibbs sampling.
 //! 4. Places with the same commonest antenna become one. It lies at the mean of its antennas.
 //!
 //! Source: Fox, Sudderth, Jordan and Willsky 2011, "A sticky HDP-HMM", for the kind of model.
 
+mod candidates;
 mod counts;
 mod filter;
+mod frame;
+
+mod transition;
 
 use crate::calendar::{Calendar, minute_of};
 use crate::geometry::{Centroid, Position};
@@ -46,6 +50,7 @@ impl Place {
     }
 
     /// The metres to another place.
+    #[inline]
     pub(crate) fn distance_m(&self, other: &Self, network: &Network) -> f32 {
         match (self.mean, other.mean) {
             (Some(from), Some(to)) => from.distance_m(to),
@@ -66,6 +71,8 @@ pub struct Observation {
     pub antenna: Option<usize>,
     /// Its place: while sampling, the position of the antenna that leads it.
     pub place: usize,
+    /// The position of the link from its place to its antenna, among those of the counts.
+    link: u32,
     band: usize,
     /// Its share of its band.
     share: f32,
@@ -128,6 +135,7 @@ impl PlaceSampler {
         self.observe(phone, &context.calendar);
         self.counts.start(&self.antennas, &self.positions, &self.overlap, &context.network);
         self.counts.note_antennas(&self.observations);
+        self.filter.start(self.antennas.len());
         let dice = Dice { token: phone.token };
         for sweep in 0..SWEEPS {
             // A day runs from one night to the next. The first begins with the first observation.
@@ -137,7 +145,12 @@ impl PlaceSampler {
                     self.counts.add(&self.observations[start..night], -1.0);
                 }
                 let day = filter::Day { start, night, sweep };
-                self.filter.draw(&mut self.observations, day, (&self.counts, context), dice);
+                self.filter.draw(
+                    &mut self.observations,
+                    day,
+                    (&self.counts, &context.learned),
+                    dice,
+                );
                 self.counts.add(&self.observations[start..night], 1.0);
                 start = night;
             }
@@ -185,6 +198,7 @@ impl PlaceSampler {
                     last: minute_of(part.last),
                     antenna,
                     place: Month::HOME,
+                    link: 0,
                     band: calendar.band(part.first),
                     share: 1.0,
                     is_continuation: part.first > whole.first && follows_its_start,
@@ -213,6 +227,7 @@ impl PlaceSampler {
             last: minute,
             antenna: None,
             place: Month::HOME,
+            link: 0,
             band: calendar.band(step),
             share: 0.0,
             is_continuation: false,

@@ -121,9 +121,9 @@ fn find_ways(runs: &mut [Run], places: &[Place], context: &Context) {
     let is_between = |place: usize, ends: [usize; 2]| {
         is_on_the_way(&places[place], ends.map(|end| &places[end]), context)
     };
-    let is_on_usual_way: Vec<bool> = (0..places.len())
-        .map(|place| stayed_at.iter().any(|end| is_between(place, [Month::HOME, *end])))
-        .collect();
+    // Found when a place first needs it.
+    let mut is_on_usual_way = vec![None; places.len()];
+    let usual_way = |place| stayed_at.iter().any(|end| is_between(place, [Month::HOME, *end]));
     let (mut origin, mut next_certain) = (None, 0);
     for position in 0..runs.len() {
         while next_certain <= position
@@ -135,7 +135,7 @@ fn find_ways(runs: &mut [Run], places: &[Place], context: &Context) {
         let run = &mut runs[position];
         if ends.is_some_and(|(origin, destination)| is_between(run.place, [origin, destination])) {
             run.kind.way = Way::Current;
-        } else if is_on_usual_way[run.place] {
+        } else if *is_on_usual_way[run.place].get_or_insert_with(|| usual_way(run.place)) {
             run.kind.way = Way::Usual;
         }
         if run.is_certain() {

@@ -117,8 +117,9 @@ fn with_times(
     (lengths, of_passes): (&Lengths, f32),
     (context, [for_lengths, for_starts, for_choice]): (&Context, [f32; 3]),
 ) -> Stay {
+    let Context { outings, phone_use, .. } = context;
     let silences = [[run.seen_before, run.first], [run.last, run.seen_after]]
-        .map(|silence| context.phone_use.elapsed(silence));
+        .map(|silence| phone_use.elapsed(silence));
     let (mut times, mut chances) = ([[0.0; 2]; PROPOSALS], [0.0; PROPOSALS]);
     let (mut paces, mut unseen, mut as_work) = (0.0, 0.0, [0.0; 2]);
     for proposal in 0..PROPOSALS {
@@ -126,8 +127,10 @@ fn with_times(
         let minutes = lengths.quantile(of_passes + quantile * (1.0 - of_passes));
         let [start, end] =
             placed(run, minutes, (for_starts + GOLDEN_RATIO * float(proposal)).fract());
-        let pace = context.outings.pace(start) * context.outings.pace(end);
-        let added = weight(silences, context.phone_use.elapsed([start, end])) - 1.0;
+        let [begins, ends] = [start, end].map(|minute| outings.moment(minute));
+        let pace = outings.pace_at(begins) * outings.pace_at(ends);
+        let added =
+            weight(silences, phone_use.reading_at(ends) - phone_use.reading_at(begins)) - 1.0;
         times[proposal] = [start, end];
         chances[proposal] = pace * (1.0 + context.learned.unseen_scale.visits * added);
         paces += pace;

@@ -76,8 +76,11 @@ fn boundary(
     let (first_pass, last_pass) = (&month.runs[from.runs[1] + 1], &month.runs[to.runs[0] - 1]);
     let has_passes = from.runs[1] + 1 < to.runs[0];
     let share_of_way = |run: &Run, other: &Run| {
+        if !has_passes {
+            return travel;
+        }
         let parts = way(left, other).powi(2) + way(other, reached).powi(2);
-        if has_passes && parts > 0.0 { way(run, other).powi(2) / parts.sqrt() } else { travel }
+        if parts > 0.0 { way(run, other).powi(2) / parts.sqrt() } else { travel }
     };
     let latest_end = (first_pass.first - share_of_way(left, first_pass)).max(left.last);
     let earliest_start = (last_pass.last + share_of_way(reached, last_pass)).min(reached.first);

@@ -1,7 +1,10 @@
 //! What the days that are assigned so far say about one person's places: which antennas each uses, when the person is
 //! there, and for how long. Each chance is the person's own count, smoothed by a prior.
 
+use std::hint::select_unpredictable;
 use std::ops::Range;
+
+use wide::f32x4;
 
 use super::Observation;
 use crate::calendar::DAY_BANDS;
@@ -27,6 +30,14 @@ pub struct Link {
     sightings: f32,
 }
 
+/// A place, and an antenna that has a rank among the neighbours of its leading one.
+#[derive(Clone, Copy, Default)]
+struct Pair {
+    antenna: u32,
+    place: u32,
+    rank: u32,
+}
+
 /// The counts of one place.
 #[derive(Clone, Copy)]
 struct PlaceCounts {
@@ -49,6 +60,8 @@ pub struct Counts {
     links: Vec<Link>,
     /// For each antenna, where its links are.
     links_of: Vec<Range<usize>>,
+    /// Room for the links before they are sorted.
+    pairs: Vec<Pair>,
     seen: [f32; BANDS],
     away: [f32; BANDS],
     all_away: f32,
@@ -89,34 +102,42 @@ impl Counts {
         }));
         (self.seen, self.away, self.all_away) = ([0.0; BANDS], [0.0; BANDS], 0.0);
 
-        let mut pairs: Vec<(usize, Link)> = Vec::new();
-        let mut sizes = vec![0; antennas.len()];
-        for (place, leading) in antennas.iter().enumerate() {
-            for neighbour in network.neighbours(*leading) {
-                if let Some(antenna) = index(positions[index(neighbour.antenna)]).checked_sub(1) {
-                    let prior = overlap[index(neighbour.rank)];
-                    pairs.push((antenna, Link { place, prior, sightings: 0.0 }));
-                    sizes[antenna] += 1;
-                }
-            }
-        }
+        let pairs = self.find_pairs(antennas, positions, network);
         // A counting sort by antenna, which leaves the first link of each to its own place.
         self.links_of.clear();
-        let mut start = 0;
-        for size in sizes {
-            self.links_of.push(start..start + 1);
-            start += size;
+        self.links_of.resize(antennas.len(), 0..0);
+        for pair in &self.pairs[..pairs] {
+            self.links_of[index(pair.antenna)].end += 1;
         }
-        self.links.resize(pairs.len(), Link::default());
-        for (antenna, link) in pairs {
-            let range = &mut self.links_of[antenna];
-            if link.place == antenna {
-                self.links[range.start] = link;
-            } else {
-                self.links[range.end] = link;
-                range.end += 1;
+        let mut start = 0;
+        for links in &mut self.links_of {
+            start += std::mem::replace(links, start..start + 1).end;
+        }
+        self.links.resize(pairs, Link::default());
+        for &Pair { antenna, place, rank } in &self.pairs[..pairs] {
+            let links = &mut self.links_of[index(antenna)];
+            let position = if place == antenna { links.start } else { links.end };
+            links.end += usize::from(place != antenna);
+            self.links[position] =
+                Link { place: index(place), prior: overlap[index(rank)], sightings: 0.0 };
+        }
+    }
+
+    /// Lists each place with each of the person's antennas among the neighbours of its leading one. Returns how many pairs
+    /// that makes.
+    fn find_pairs(&mut self, antennas: &[u32], positions: &[u32], network: &Network) -> usize {
+        self.pairs.resize(self.pairs.len().max(antennas.len() * NEIGHBOURS), Pair::default());
+        let mut pairs = 0;
+        for (place, leading) in (0..).zip(antennas) {
+            for neighbour in network.neighbours(*leading) {
+                // Each is written, and only the person's are kept, because a branch would be mispredicted.
+                let position = positions[index(neighbour.antenna)];
+                self.pairs[pairs] =
+                    Pair { antenna: position.wrapping_sub(1), place, rank: neighbour.rank };
+                pairs += usize::from(position > 0);
             }
         }
+        pairs
     }
 
     /// Notes in which bands each antenna is seen, over the whole month.
@@ -138,30 +159,29 @@ impl Counts {
 
     /// Adds the observations of a day to the counts, or with a `sign` of −1 takes them out.
     pub fn add(&mut self, day: &[Observation], sign: f32) {
-        let mut before: Option<&Observation> = None;
+        let Some(first) = day.first() else { return };
+        let (mut last_place, mut last_minute) = (first.place, first.first);
         for observation in day {
-            let place = &mut self.places[observation.place];
-            let goes_on = before.filter(|before| before.place == observation.place);
-            place.minutes +=
-                sign * (observation.last - goes_on.map_or(observation.first, |before| before.last));
-            if before.is_some() && goes_on.is_none() {
-                place.departures += sign;
+            // Numbers decide here instead of branches, which would be mispredicted at each move.
+            let (place, has_moved) =
+                (&mut self.places[observation.place], observation.place != last_place);
+            place.minutes += sign
+                * (observation.last
+                    - select_unpredictable(has_moved, observation.first, last_minute));
+            place.departures += sign * f32::from(has_moved);
+            (last_place, last_minute) = (observation.place, observation.last);
+            if observation.antenna.is_none() {
+                continue;
             }
-            before = Some(observation);
-            let Some(antenna) = observation.antenna else { continue };
             let (evidence, share) = (sign * observation.evidence, sign * observation.share);
-            let mut links = self.links[self.links_of[antenna].clone()].iter_mut();
-            if let Some(link) = links.find(|link| link.place == observation.place) {
-                link.sightings += evidence;
-            }
+            self.links[index(observation.link)].sightings += evidence;
             place.sightings += evidence;
             place.bands += share;
             place.by_band[observation.band] += share;
             self.seen[observation.band] += share;
-            if observation.place != Month::HOME {
-                self.away[observation.band] += share;
-                self.all_away += share;
-            }
+            let share_away = share * f32::from(observation.place != Month::HOME);
+            self.away[observation.band] += share_away;
+            self.all_away += share_away;
         }
     }
 
@@ -170,10 +190,15 @@ impl Counts {
         self.places.len()
     }
 
-    /// The places that may use an antenna.
+    /// The positions of the links of the places that may use an antenna.
     #[inline]
-    pub fn links(&self, antenna: usize) -> &[Link] {
-        &self.links[self.links_of[antenna].clone()]
+    pub fn links_of(&self, antenna: usize) -> Range<usize> {
+        self.links_of[antenna].clone()
+    }
+
+    #[inline]
+    pub fn link(&self, position: usize) -> &Link {
+        &self.links[position]
     }
 
     #[inline]
@@ -184,15 +209,17 @@ impl Counts {
     /// Whether a place is the home, or has an observation of another day.
     #[inline]
     pub fn is_known(&self, place: usize) -> bool {
-        place == Month::HOME || self.places[place].bands > NOTHING
+        (place == Month::HOME) | (self.places[place].bands > NOTHING)
     }
 
-    /// The chance that a sighting at a link's place has the link's antenna.
+    /// For four links, the chance that a sighting at the link's place has the link's antenna.
     #[inline]
-    pub fn emission(&self, link: &Link) -> f32 {
-        let sightings = self.places[link.place].sightings;
+    pub fn emissions(&self, links: [&Link; 4]) -> f32x4 {
+        let sightings = f32x4::from_array(links.map(|link| self.places[link.place].sightings));
+        let of_antenna = f32x4::from_array(links.map(|link| link.sightings)).fast_max(f32x4::ZERO);
         let prior_sightings = OVERLAP_PRIOR_SIGHTINGS + STRAY_SHARE * sightings;
-        (link.sightings.max(0.0) + prior_sightings * link.prior) / (sightings + prior_sightings)
+        (of_antenna + prior_sightings * f32x4::from_array(links.map(|link| link.prior)))
+            / (sightings + prior_sightings)
     }
 
     #[inline]
@@ -212,13 +239,11 @@ impl Counts {
     /// The chance of being at a known place in a band.
     #[inline]
     pub fn occupancy(&self, place: usize, band: &Band) -> f32 {
-        if place == Month::HOME {
-            return 1.0 - band.away;
-        }
         let counts = &self.places[place];
         let counted =
             band.for_each_count * (counts.by_band[band.number] + band.smoothing * counts.bands);
-        counted.max(OCCUPANCY_BY_ANTENNA * counts.antenna_by_band[band.number])
+        let away = counted.max(OCCUPANCY_BY_ANTENNA * counts.antenna_by_band[band.number]);
+        select_unpredictable(place == Month::HOME, 1.0 - band.away, away)
     }
 
     /// The mean length of a run at a place.
@@ -232,7 +257,8 @@ impl Counts {
     /// Each place with each antenna that it has used, and the sightings.
     pub fn uses(&self) -> impl Iterator<Item = (usize, usize, f32)> {
         (0..self.len()).flat_map(|antenna| {
-            let used = self.links(antenna).iter().filter(|link| link.sightings > NOTHING);
+            let used =
+                self.links[self.links_of(antenna)].iter().filter(|link| link.sightings > NOTHING);
             used.map(move |link| (link.place, antenna, link.sightings))
         })
     }
