@@ -311,10 +311,17 @@ pub(crate) fn properties(schema: &Schema) -> Result<WriterProperties> {
     let split = numbers.fold(WriterProperties::builder(), |builder, field| {
         builder.set_column_encoding(field.name().as_str().into(), Encoding::BYTE_STREAM_SPLIT)
     });
-    let level = ZstdLevel::try_new(1).map_err(|it| Error::fault(Code::F11, it.to_string()))?;
+    let zstd = |level| {
+        ZstdLevel::try_new(level)
+            .map(Compression::ZSTD)
+            .map_err(|it| Error::fault(Code::F11, it.to_string()))
+    };
     Ok(split
         .set_created_by("quorate".to_owned())
-        .set_compression(Compression::ZSTD(level))
+        .set_compression(zstd(1)?)
+        // These two columns of sightings are most of a busy network's vault, and the higher level saves a twelfth of them.
+        .set_column_compression(ColumnPath::from("start"), zstd(3)?)
+        .set_column_compression(ColumnPath::from("mast"), zstd(3)?)
         .set_dictionary_enabled(false)
         .set_column_encoding(ColumnPath::from("person"), Encoding::DELTA_BINARY_PACKED)
         .set_max_row_group_row_count(Some(ROW_GROUP_ROWS))
