@@ -209,7 +209,8 @@ pub fn count_with(
     only(count_all_with(shelf, &[(plan, stage.into(), key)], (snapshot, effort), check)?)
 }
 
-/// Counts as [`count_all`] does, and uses the `shelf` as [`count_with`] does. Products of stays keep only their placements there.
+/// Counts as [`count_all`] does, and uses the `shelf` as [`count_with`] does. Products of stays keep only their placements there,
+/// except that a series which is counted alone also does what [`prepare`] does.
 ///
 /// # Errors
 /// As [`count_with`].
@@ -227,9 +228,8 @@ pub fn count_all_with(
     let count = |settings: &Settings, using: Option<Use<'_>>| {
         check(&settings.sources.paths.iter().map(PathBuf::as_path).collect::<Vec<_>>())?;
         let is_recalled = matches!(using, Some(Use::Read(..)));
-        let placements = (!is_recalled)
-            .then(|| PlacementTables::of(shelf, settings, snapshot, is_question))
-            .flatten();
+        let placements =
+            (!is_recalled).then(|| PlacementTables::of(shelf, settings, snapshot)).flatten();
         pass_with_placements((settings, &keys), snapshot, (effort, begun), (using, placements))
     };
     // Products of stays share one reading of the month, which gives them the night homes too.
@@ -253,8 +253,18 @@ pub fn count_all_with(
             return Ok(sealed);
         }
     }
-    let has_room = recalling.is_some_and(|kept| make_room(shelf, snapshot, kept.derived.len()));
-    count(&Settings::of(counts(), snapshot)?, has_room.then_some(Use::Write(shelf)))
+    let mut settings = Settings::of(counts(), snapshot)?;
+    // The series is what infers the month each night, so the same pass prepares it for questions.
+    let nightly = match (plans, counts().next()) {
+        ([_], Some((plan, stage))) if plan.is_series() && plan.view.is_of_stays() => Some(stage),
+        _ => None,
+    };
+    if let Some(stage) = &nightly {
+        settings.derive_for_questions(snapshot, stage);
+    }
+    let writes =
+        (nightly.is_some() || recalling.is_some()) && make_room(shelf, snapshot, &settings);
+    count(&settings, writes.then_some(Use::Write(shelf)))
 }
 
 /// Puts a month's stays and trips on the `shelf` ahead of its first question, unless they are there or the disk is short.
@@ -271,18 +281,19 @@ pub fn prepare(
     let settings = Settings::deriving(snapshot, stage)?;
     let is_there = |range: &Range<u32>| passes::recall::is_complete(shelf, &settings, range);
     if ranges(snapshot.persons, threads).iter().all(is_there)
-        || !make_room(shelf, snapshot, settings.derived.len())
+        || !make_room(shelf, snapshot, &settings)
     {
         return Ok(());
     }
     check(&settings.sources.paths.iter().map(PathBuf::as_path).collect::<Vec<_>>())?;
     let effort = Effort::of(threads, None);
-    let kept = (Some(Use::Write(shelf)), PlacementTables::of(shelf, &settings, snapshot, false));
+    let kept = (Some(Use::Write(shelf)), PlacementTables::of(shelf, &settings, snapshot));
     pass_with_placements((&settings, &[]), snapshot, (&effort, Instant::now()), kept).map(drop)
 }
 
-/// Whether the disk holds so many derived lists of a month.
-fn make_room(shelf: &Shelf, snapshot: &Snapshot, lists: usize) -> bool {
+/// Whether the disk holds the lists of a month that a pass would keep.
+fn make_room(shelf: &Shelf, snapshot: &Snapshot, settings: &Settings) -> bool {
+    let lists = settings.derived.iter().filter(|(derivation, _)| derivation.is_kept()).count();
     let tables = u64::try_from(lists * snapshot.stays.days.len()).unwrap_or_default();
     shelf
         .make_room(passes::recall::BYTES_MAX * tables * u64::from(snapshot.persons))

@@ -282,8 +282,37 @@ fn kept_placements_change_no_count_and_damaged_ones_are_drawn_again() {
     // Only a count that reads the table can notice the damage, which lies before the footer's chunk.
     let mut bytes = fs::read(&placements).unwrap();
     bytes[40] ^= 1;
-    fs::write(&placements, bytes).unwrap();
-    assert!(is_counted_right(routine) && !placements.exists());
+    fs::write(&placements, &bytes).unwrap();
+    assert!(is_counted_right(routine) && fs::read(&placements).unwrap() != bytes);
+}
+
+#[test]
+fn a_nights_series_infers_the_month_for_questions_and_for_every_product() {
+    let folder = unpacked();
+    let instance = Instance::open(&folder.path().join("data")).unwrap();
+    let (vault, policy) = (Vault::open(&instance).unwrap(), Policy::read(&instance).unwrap());
+    let snapshot = vault.snapshot(october()).unwrap();
+    let shelf = Shelf::of(&vault, october(), "test").unwrap().unwrap();
+    let (key, effort) = (BoundingKey::from_bytes([1; 16]), Effort::of(1, None));
+    let assert_counts_as_without_shelf = |product: &str, counting: Counting| {
+        let plan = policy.plan(product, &snapshot, None).unwrap();
+        if counting == Counting::Thinning && plan.calibration_rho().is_none() {
+            return;
+        }
+        let kept = count_with(&shelf, (&plan, counting, key), (&snapshot, &effort), &|_| Ok(()));
+        let alone = count_here((&plan, counting), &snapshot, key, (1, None));
+        assert!(kept.unwrap().equals(&alone.unwrap()), "{product}");
+    };
+    assert_counts_as_without_shelf("daily_presence", Counting::Cells(Constants::PRIOR));
+    let stage = measurement::count::Stage::default();
+    measurement::count::prepare(&shelf, (&snapshot, &stage), 1, &|_| {
+        panic!("the month is read again")
+    })
+    .unwrap();
+    for product in PRODUCTS.split_whitespace() {
+        assert_counts_as_without_shelf(product, Counting::Thinning);
+        assert_counts_as_without_shelf(product, Counting::Cells(Constants::PRIOR));
+    }
 }
 
 #[test]

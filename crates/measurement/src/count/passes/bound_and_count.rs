@@ -272,7 +272,8 @@ pub fn count(
     let mut derived = Derived::default();
     derived.lists.resize(settings.derived.len(), Rows::default());
     derived.by_site.resize_with(settings.by_site.len(), SiteUses::new);
-    settings.sources.read(files, range, &whom.without_visits, |block| {
+    let with_sightings = !placements.are_known() || settings.needs_sightings();
+    settings.sources.read((files, with_sightings), range, &whom.without_visits, |block| {
         whom.roles(block, &mut derived.roles);
         for (uses, list) in derived.by_site.iter_mut().zip(&settings.by_site) {
             uses.add_up((0..block.people.len()).map(|at| block.lists[*list].of(at)));
@@ -283,7 +284,7 @@ pub fn count(
             }
         } else if let Some((month, derivers)) = &mut stays {
             placements.read(block)?;
-            derive((block, month), derivers, &mut derived, &mut counters, &mut placements);
+            derive((block, month), derivers, &mut derived, &mut counters, &mut placements)?;
             placements.write(block);
         }
         if let Some(Recall::Writing(writers)) = &mut recall {
@@ -311,11 +312,18 @@ fn derive(
     derivers: &[(Deriver, Option<usize>)],
     Derived { roles, lists, .. }: &mut Derived,
     counters: &mut [Counter<'_>],
-    Placements { known, drawn, .. }: &mut Placements<'_>,
-) {
+    Placements { known, drawn, learned, .. }: &mut Placements<'_>,
+) -> Result<()> {
     lists.iter_mut().for_each(Rows::clear);
+    let mut drawn = drawn.as_mut().map(|records| (records, month.model_with(learned)));
     block.each_month(|(at, _), person, days| {
-        let (role, mut lived) = (roles[at], month.of(person, days).placed(known.of(at)));
+        let (role, mut lived) = (roles[at], month.of(person, days));
+        if let Some(records) = known.as_ref().filter(|_| role == Role::Customer) {
+            // Without the sightings, whoever lacks a record would count as never seen.
+            lived = lived
+                .with_record(records.of(at))
+                .ok_or_else(|| crate::count::stopped(&"a kept placement is missing"))?;
+        }
         for ((deriver, homes), list) in derivers.iter().zip(&mut *lists) {
             list.push(|rows| {
                 let (first, earlier) = (rows.len(), homes.map(|it| block.lists[it].of(at)));
@@ -328,16 +336,26 @@ fn derive(
                 }
             });
         }
+        // Several products may each begin a calibration, to which the person adds the same vectors.
+        let mut last = None;
         for counter in counters.iter_mut().filter(|_| role == Role::Customer) {
-            if let Counter::Learning(feed, (round, model), sums) = counter
+            if let Counter::Learning(feed, stage, sums) = counter
                 && feed.is_paid_by(person)
                 && feed.spec.admits(feed.housed(person, lists, at))
             {
-                learning::add(lived.vectors(*round, *model), sums);
+                last.take_if(|(of_stage, _)| of_stage != stage);
+                let (_, vectors) =
+                    last.get_or_insert_with(|| (*stage, lived.vectors(stage.0, stage.1)));
+                learning::add(vectors.clone(), sums);
             }
         }
-        if let Some(drawn) = drawn {
-            drawn.push(|words| lived.append_placement(words));
+        if let Some((records, model)) = &mut drawn {
+            records.push(|words| {
+                if role == Role::Customer {
+                    lived.append_record(*model, words);
+                }
+            });
         }
-    });
+        Ok(())
+    })
 }

@@ -27,10 +27,10 @@ pub fn homes_for_next_month(
     let earlier =
         sources.add(&inputs::of_stays(snapshot, true), &withheld::of_earlier_homes(snapshot)?);
     let mut month = Month::new(Arc::new(Ground::of(snapshot)?));
-    sources.read(&sources.open(snapshot)?, &(0..snapshot.persons), &[], |block| {
+    sources.read((&sources.open(snapshot)?, true), &(0..snapshot.persons), &[], |block| {
         block.each_month(|(at, ordinal), person, days| {
             if snapshot.excluded.binary_search(&ordinal).is_ok() {
-                return;
+                return Ok(());
             }
             let own = (0..).zip(month.of(person, days).home());
             let own = own.filter(|it| it.0 == 0 || it.1 != NO_SECTOR);
@@ -39,7 +39,7 @@ pub fn homes_for_next_month(
             let older = own.chain(earlier);
             let older = older.map(|it| EarlierHome { months_ago: it.months_ago + 1, ..it });
             older.filter(|it| usize::from(it.months_ago) < MONTHS).for_each(|it| each(ordinal, it));
-        });
-        Ok(())
+            Ok(())
+        })
     })
 }

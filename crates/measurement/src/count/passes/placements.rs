@@ -1,7 +1,7 @@
-//! Keeps each person's placement on the shelf, so that a month's places are drawn once however many passes need them.
+//! Keeps each customer's home and placement on the shelf, so that a month's places are drawn once however many passes need them.
 //!
 //! A catalogue infers stays in two rounds of learning and in one or two counts, and a night does so for its series and for
-//! questions. The first such pass writes a table for each range of people, and the others read it.
+//! questions. The first such pass writes a table for each range of people. The others read it, and most then need no sightings.
 //! Guarantee: a pass counts the same with the tables as without them. Proof: ../bounding/tally.md.
 
 use std::ops::Range;
@@ -27,18 +27,13 @@ const BYTES_MAX: u64 = 256;
 pub struct PlacementTables<'pass> {
     shelf: &'pass Shelf,
     settings: &'pass Settings,
-    learned: Learned,
+    learned: Arc<Learned>,
     may_write: bool,
 }
 
 impl<'pass> PlacementTables<'pass> {
-    /// None unless the pass infers stays, and all its models place people alike. A question must be quick, so it only reads.
-    pub fn of(
-        shelf: &'pass Shelf,
-        settings: &'pass Settings,
-        snapshot: &Snapshot,
-        is_question: bool,
-    ) -> Option<Self> {
+    /// None unless the pass infers stays, and all its models place people alike.
+    pub fn of(shelf: &'pass Shelf, settings: &'pass Settings, snapshot: &Snapshot) -> Option<Self> {
         let stages = || settings.counts.iter().map(|count| &count.stage);
         let learning =
             stages().filter(|stage| stage.round.is_some_and(|round| round != Round::Sightings));
@@ -54,8 +49,8 @@ impl<'pass> PlacementTables<'pass> {
         let is_of_some = stages().any(|stage| stage.round == Some(Round::Thinning));
         let days = u64::try_from(snapshot.stays.days.len()).unwrap_or_default();
         let has_room = || shelf.make_room(BYTES_MAX * days * u64::from(snapshot.persons));
-        let may_write = !is_question && !is_of_some && has_room().unwrap_or(false);
-        Some(Self { shelf, settings, learned, may_write })
+        let may_write = !is_of_some && has_room().unwrap_or(false);
+        Some(Self { shelf, settings, learned: Arc::new(learned), may_write })
     }
 
     fn table(&self, range: &Range<u32>) -> Option<Table> {
@@ -80,7 +75,12 @@ impl<'pass> PlacementTables<'pass> {
         let reader = file.map(|file| Reader::of(std::slice::from_ref(file), range)).transpose()?;
         let table = self.table(range).filter(|_| self.may_write && reader.is_none());
         let writer = table.and_then(|table| self.shelf.write(&table, &COLUMNS).ok());
-        Ok(Placements { reader, writer, ..Placements::default() })
+        Ok(Placements {
+            reader,
+            writer,
+            learned: Arc::clone(&self.learned),
+            ..Placements::default()
+        })
     }
 
     /// Removes the table of a range; returns whether there was one.
@@ -94,13 +94,20 @@ impl<'pass> PlacementTables<'pass> {
 pub struct Placements<'file> {
     reader: Option<Reader<'file>>,
     writer: Option<TableWriter>,
-    /// The packed placement of each person of the block. It is empty for whoever has none, who is then placed anew.
-    pub known: Rows,
+    /// The values that the places are drawn with.
+    pub learned: Arc<Learned>,
+    /// The packed record of each customer of the block, if they are read.
+    pub known: Option<Rows>,
     /// Those that the block has given, if they are to be written.
     pub drawn: Option<Rows>,
 }
 
 impl Placements<'_> {
+    /// Whether an earlier pass has kept them.
+    pub const fn are_known(&self) -> bool {
+        self.reader.is_some()
+    }
+
     /// Gets ready for a block.
     ///
     /// # Errors
@@ -109,11 +116,9 @@ impl Placements<'_> {
         if self.writer.is_some() {
             self.drawn.get_or_insert_default().clear();
         }
-        if let Some(reader) = &mut self.reader {
-            return reader.read(block, &mut self.known);
-        }
-        self.known.group(std::iter::empty(), block.people.len(), true);
-        Ok(())
+        self.reader
+            .as_mut()
+            .map_or(Ok(()), |reader| reader.read(block, self.known.get_or_insert_default()))
     }
 
     /// Appends what a block has given. A table that cannot be written is left unfinished, and the count goes on.

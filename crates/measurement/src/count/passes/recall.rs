@@ -43,8 +43,12 @@ fn tables(
     // Homes and weights follow from all days that are counted, so leaving one out changes the rows of the others.
     let days: Vec<_> = settings.ground.iter().flat_map(|ground| ground.days()).collect();
     let derivation = &settings.derived[list].0;
-    let filed = days.iter().take(if derivation.is_of_whole_month() { 1 } else { days.len() });
-    filed.map(|day| Ok((day.0, shelf.table(&(derivation, day, &days, range))?))).collect()
+    let filed = match derivation {
+        _ if !derivation.is_kept() => &[],
+        _ if derivation.is_of_whole_month() => &days[..days.len().min(1)],
+        _ => &days[..],
+    };
+    filed.iter().map(|day| Ok((day.0, shelf.table(&(derivation, day, &days, range))?))).collect()
 }
 
 /// Whether every table of a range is finished.
@@ -150,6 +154,9 @@ pub struct Writer(Vec<(usize, TableWriter)>);
 impl Writer {
     /// Appends the rows of a block.
     pub fn write(&mut self, block: &Block, list: &Rows) {
+        if self.0.is_empty() {
+            return;
+        }
         let mut days: [(Vec<u32>, Vec<u64>); 32] = Default::default();
         for (person, at) in (block.first..).zip(0..block.people.len()) {
             for &row in list.of(at) {

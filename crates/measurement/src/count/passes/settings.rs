@@ -5,6 +5,7 @@ use std::sync::Arc;
 use publication::View;
 use publication::amounts::{self, PersonTotal, Ranges};
 use serde::{Deserialize, Serialize};
+use stays::learning::Round;
 
 use crate::count::bounding::counters::Counters;
 use crate::count::bounding::tally::TallySpec;
@@ -114,24 +115,34 @@ impl Settings {
         Self { is_recalled: true, ..Self::default() }.with(plans, snapshot)
     }
 
-    /// Those of a pass that derives what most questions read at a stage, and counts nothing: stays, trips, and the night
-    /// homes of a month without addresses.
+    /// Those of a pass that derives what most questions read at a stage, and counts nothing.
     ///
     /// # Errors
     /// `F10` when the masts cannot be read.
     pub fn deriving(snapshot: &Snapshot, stage: &Stage) -> Result<Self> {
         let mut sources = Sources::default();
         sources.add(&inputs::of_stays(snapshot, false), &withheld::WithheldTables::new());
-        let derivations = Derivation::of_stays_and_trips(stage)
-            .into_iter()
-            .chain(snapshot.has_night_homes().then(Derivation::of_night_homes));
-        let derived = derivations.map(|derivation| (derivation, None)).collect();
-        Ok(Self {
-            sources,
-            derived,
-            ground: Some(Arc::new(Ground::of(snapshot)?)),
-            ..Self::default()
-        })
+        let mut settings =
+            Self { sources, ground: Some(Arc::new(Ground::of(snapshot)?)), ..Self::default() };
+        settings.derive_for_questions(snapshot, stage);
+        Ok(settings)
+    }
+
+    /// Lets a pass over stays also derive what most questions read at a stage: stays, trips, and the night homes of a month
+    /// without addresses.
+    pub fn derive_for_questions(&mut self, snapshot: &Snapshot, stage: &Stage) {
+        let night_homes = snapshot.has_night_homes().then(Derivation::of_night_homes);
+        for derivation in Derivation::of_stays_and_trips(stage).into_iter().chain(night_homes) {
+            shared(&mut self.derived, (derivation, None));
+        }
+    }
+
+    /// Whether it reads the sightings although each customer's placement is kept.
+    pub fn needs_sightings(&self) -> bool {
+        let learns_from_them =
+            |count: &Count| count.stage.round.is_some_and(|round| round != Round::Runs);
+        self.counts.iter().any(learns_from_them)
+            || self.derived.iter().any(|(derivation, _)| derivation.needs_sightings())
     }
 
     fn with<'plan>(

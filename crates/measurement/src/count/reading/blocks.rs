@@ -130,7 +130,13 @@ pub struct Block {
 
 impl Block {
     /// Calls `each` with every person's position and ordinal, and their sightings of each day.
-    pub fn each_month(&self, mut each: impl FnMut((usize, u32), Person, &[&[Sighting]])) {
+    ///
+    /// # Errors
+    /// The first error of `each`.
+    pub fn each_month(
+        &self,
+        mut each: impl FnMut((usize, u32), Person, &[&[Sighting]]) -> Result<()>,
+    ) -> Result<()> {
         let mut later: Vec<&[Sighting]> = self.days.iter().map(Vec::as_slice).collect();
         let mut own = later.clone();
         for (at, (ordinal, &person)) in (self.first..).zip(&self.people).enumerate() {
@@ -138,8 +144,9 @@ impl Block {
                 let rows = later.iter().take_while(|it| it.person == ordinal).count();
                 (*own, *later) = later.split_at(rows);
             }
-            each((at, ordinal), person, &own);
+            each((at, ordinal), person, &own)?;
         }
+        Ok(())
     }
 }
 
@@ -191,13 +198,14 @@ impl Sources {
         Ok(Files { people: open(&snapshot.people)?, tables: open(&self.paths)? })
     }
 
-    /// Calls `each` with every block of a range of people. It has no visits of the persons `without_visits`, who ascend.
+    /// Calls `each` with every block of a range of people. It has no visits of the persons `without_visits`, who ascend,
+    /// and no sightings unless it is read `with_sightings`.
     ///
     /// # Errors
     /// `F04` when a table cannot be read or is not sorted; any error of `each`.
     pub fn read(
         &self,
-        files: &Files,
+        (files, with_sightings): (&Files, bool),
         range: &Range<u32>,
         without_visits: &[u32],
         mut each: impl FnMut(&Block) -> Result<()>,
@@ -205,6 +213,9 @@ impl Sources {
         let mut tables = Vec::new();
         for (table, file) in files.tables.iter().enumerate() {
             let (day, lists) = (self.days.iter().position(|it| *it == table), self.lists_of(table));
+            if day.is_some() && !with_sightings {
+                continue;
+            }
             let mut columns: Vec<&str> =
                 lists.iter().flat_map(|(_, it)| it.kind.columns()).collect();
             columns.extend(day.into_iter().flat_map(|_| file.columns_of_sightings()));

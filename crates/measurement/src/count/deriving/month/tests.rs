@@ -6,11 +6,14 @@ use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use publication::dimension::Dimension as D;
 use reference::{Antennas, Geography, Mast, Network, SectorShare};
+use stays::learning;
 use vault::stay::{ABROAD, LocalDay};
 
+use super::present::EVERY_HOUR;
 use super::*;
-use crate::count::rows::derived_row::{NO_HOUR, NO_SECTOR, time};
+use crate::count::rows::derived_row::{DerivedRow, NO_HOUR, NO_SECTOR, time};
 use crate::count::rows::layout::{AMOUNT, COPY_OF_TRIP, UNSEEN_OF_STAY, part, take};
+use crate::count::rows::person::Person;
 
 /// The sector of a mast.
 fn sector(mast: u16) -> u16 {
