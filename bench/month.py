@@ -1,6 +1,6 @@
-"""The month: its load, `release run --all` and four questions, beside DuckDB (docs/performance.md).
+"""The month: its load, `release run --all` and five questions, beside DuckDB (docs/performance.md).
 
-    python month.py QUORATE SCRATCH SIMS [--beside OTHER] [FLAGS OF SIMULATE]    # needs duckdb, pynacl
+    python month.py QUORATE SCRATCH SIMS [--events 12] [--beside OTHER] [FLAGS OF SIMULATE]    # needs duckdb, pynacl
 
 Quorate releases its default catalogue of 28 days. DuckDB counts exactly and protects nobody. It has only the tables
 that need no inferred stays, so it is compared with those products alone, and it reads the vault decrypted beforehand.
@@ -8,6 +8,7 @@ OTHER is another version of Quorate, which loads its own vault. SCRATCH keeps th
 """
 
 import argparse
+import json
 import os
 import re
 import shutil
@@ -32,6 +33,7 @@ QUESTIONS = {
     "the first question about stays": PEOPLE + " stay WHERE district = 'BL1' AND day = '{day}'",
     "a day of stays": PEOPLE + " stay WHERE district = 'BL2' AND day = '{day}'",
     "the month of stays": PEOPLE + " stay WHERE district = 'BL3'",
+    "the month's routines": PEOPLE + " routine GROUP BY days_away",
 }
 
 # Groups of about the right size stand for districts, areas and categories, whose lists are not in the vault.
@@ -59,10 +61,10 @@ TABLES = [
 ]
 
 
-def timed(program: Path, folder: Path, *arguments: str) -> Figures:
+def timed(program: Path, folder: Path, *arguments: str, variables: dict[str, str] | None = None) -> Figures:
     """The processor seconds and the peak memory of one command."""
     (folder / "data").mkdir(parents=True, exist_ok=True)
-    environment = {**os.environ, "XDG_STATE_HOME": str(folder / "state")}
+    environment = {**os.environ, "XDG_STATE_HOME": str(folder / "state"), **(variables or {})}
     with (folder / "log").open("w") as log:
         child = subprocess.Popen([program, *arguments], cwd=folder / "data", env=environment, stdout=log, stderr=log)
         _, status, used = os.wait4(child.pid, 0)
@@ -106,12 +108,11 @@ def measure(program: Path, raw: Path, loaded: Path, sims: int) -> dict[str, Figu
     day = max(loaded.glob(f"data/vault/{PERIOD}/stay/*")).name[:10]
     folder = copy(loaded, loaded.with_name("copy"))
     found |= {name: timed(program, folder, "query", sql.format(day=day)) for name, sql in QUESTIONS.items()}
-    sizes = {"sightings": size(loaded, "stay/*"), "vault": size(loaded, "**/*"), "stays": size(folder, "derived/*/*")}
+    sizes = {"sightings": size(loaded, "stay/*"), "loaded": size(loaded, "**/*"), "with stays": size(folder, "**/*")}
     for name, products in {"products without stays": PLAIN, "all products": r"\w+"}.items():
         file = copy(loaded, folder) / "data/policy/policy.toml"
         edit(file, rf'^(?!(?:{products}) )\w+ = "\w+\.toml".*$', "")
         found[name] = timed(program, folder, "release", "run", "--all", "--period", PERIOD, "--partial")
-    sizes["places"] = size(folder, "derived/*/*")
     return found | {"bytes a SIM and day": {name: round(total / (sims * DAYS), 1) for name, total in sizes.items()}}
 
 
@@ -137,17 +138,20 @@ def main() -> None:
     for name in "quorate", "scratch", "--beside":
         parser.add_argument(name, type=lambda it: Path(it).resolve())
     parser.add_argument("sims", type=int)
+    parser.add_argument("--events", type=int, default=12)
     given, flags = parser.parse_known_args()
+    flags = ["--events", str(given.events), *flags]
     scratch, sims = given.scratch, given.sims
     if not (scratch / "operator").exists():
         world = f"--subscribers {sims} --days {DAYS} --first-day {PERIOD}-01 --varied".split()
         timed(given.quorate, scratch / "simulated", "simulate", "--dir", str(scratch / "operator"), *world, *flags)
-    found: dict[str, object] = {"sims": sims}
+    found: dict[str, object] = {"sims": sims, "events": given.events}
+    (scratch / "world.json").write_text(json.dumps(found))
     for name, program in {"quorate": given.quorate, "other": given.beside}.items():
         if program:
             found[name] = measure(program, scratch / "operator/raw", scratch / name, sims)
     found["duckdb"] = peer(scratch / "quorate", scratch / "duckdb")
-    record(f"month.py QUORATE SCRATCH {sims} {' '.join(flags)}", found)
+    record(f"month.py QUORATE SCRATCH {sims} {' '.join(flags)}" + " --beside OTHER" * bool(given.beside), found)
 
 
 if __name__ == "__main__":

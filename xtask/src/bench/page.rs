@@ -14,8 +14,15 @@ const PAGE: &str = "docs/performance.md";
 /// The page, with `{name}` in the place of each part that follows from a result.
 const TEMPLATE: &str = include_str!("performance.md.in");
 
-const QUESTIONS: [&str; 4] =
-    ["a day of presence", "a day of stays", "the month of stays", "the first question about stays"];
+const MONTHS: [&str; 4] = ["month-small", "month-large", "month-dense-small", "month-dense-large"];
+
+const QUESTIONS: [&str; 5] = [
+    "a day of presence",
+    "a day of stays",
+    "the month of stays",
+    "the month's routines",
+    "the first question about stays",
+];
 
 pub(super) fn write(root: &Path) -> Outcome {
     Ok(fs::write(root.join(PAGE), page(root)?)?)
@@ -25,11 +32,16 @@ fn page(root: &Path) -> Result<String, Box<dyn Error>> {
     let read = |name: &str| -> Result<Value, Box<dyn Error>> {
         Ok(serde_json::from_slice(&fs::read(root.join(format!("bench/{name}.json")))?)?)
     };
-    let months = [read("month-small")?, read("month-large")?];
+    let months = MONTHS.into_iter().map(read).collect::<Result<Vec<_>, _>>()?;
     let (load, w1, statements) = (read("load")?, read("w1")?, read("statements")?);
-    let history = read("history")?;
+    let (history, nights) = (read("history")?, read("nights")?);
     let parts = [
         ("months", months.iter().map(month).collect()),
+        ("four products", months.iter().map(four_products).collect()),
+        ("storage", months.iter().map(storage).collect()),
+        ("nights", nights["quorate"].as_array().into_iter().flatten().map(night).collect()),
+        ("night sims", whole(&nights["sims"])),
+        ("night events", whole(&nights["events"])),
         ("questions", months.iter().map(questions).collect()),
         ("load", load["loads"].as_array().into_iter().flatten().map(loading).collect()),
         ("history", history["ages"].as_array().into_iter().flatten().map(age).collect()),
@@ -43,7 +55,11 @@ fn page(root: &Path) -> Result<String, Box<dyn Error>> {
         ("w1", table::of(&w1["runs"])),
         (
             "commands",
-            months.iter().chain([&statements, &load, &history, &w1]).map(command).collect(),
+            months
+                .iter()
+                .chain([&nights, &statements, &load, &history, &w1])
+                .map(command)
+                .collect(),
         ),
     ];
     Ok(parts.iter().fold(TEMPLATE.to_owned(), |page, (name, part)| {
@@ -51,23 +67,47 @@ fn page(root: &Path) -> Result<String, Box<dyn Error>> {
     }))
 }
 
+/// A row about one month, which begins with its size.
+fn row_of_month(result: &Value, cells: impl IntoIterator<Item = String>) -> String {
+    row(["sims", "events"].map(|key| whole(&result[key])).into_iter().chain(cells))
+}
+
 fn month(result: &Value) -> String {
-    let all = &result["quorate"]["all products"];
-    let [own, peer] = ["quorate", "duckdb"].map(|who| &result[who]["products without stays"]);
-    row([
-        whole(&result["sims"]),
-        seconds(all),
-        whole(&all["mb"]),
-        seconds(own),
-        seconds(peer),
-        relative(own, peer),
-    ])
+    const STEPS: [&str; 2] = ["load", "all products"];
+    let both_steps = |program: &str| -> f64 {
+        STEPS.iter().filter_map(|step| result[program][step]["seconds"].as_f64()).sum()
+    };
+    let steps = STEPS.map(|step| &result["quorate"][step]);
+    let used = steps.into_iter().flat_map(|step| [seconds(step), whole(&step["mb"])]);
+    row_of_month(
+        result,
+        used.chain([format!("{:.2}", both_steps("quorate") / both_steps("other"))]),
+    )
+}
+
+fn four_products(result: &Value) -> String {
+    let [quorate, peer] = ["quorate", "duckdb"].map(|who| &result[who]["products without stays"]);
+    row_of_month(result, [seconds(quorate), seconds(peer), relative(quorate, peer)])
+}
+
+fn storage(result: &Value) -> String {
+    let bytes = |part: &str| {
+        result["quorate"]["bytes a SIM and day"][part]
+            .as_f64()
+            .map_or_default(|bytes| format!("{bytes:.0}"))
+    };
+    row_of_month(result, ["sightings", "loaded", "with stays"].map(bytes))
 }
 
 fn questions(result: &Value) -> String {
-    row([whole(&result["sims"])]
-        .into_iter()
-        .chain(QUESTIONS.map(|name| seconds(&result["quorate"][name]))))
+    let beside = |name: &str| {
+        format!("{} ({})", seconds(&result["quorate"][name]), seconds(&result["other"][name]))
+    };
+    row_of_month(result, QUESTIONS.map(beside))
+}
+
+fn night(used: &Value) -> String {
+    row([whole(&used["day"]), seconds(used), whole(&used["mb"])])
 }
 
 fn loading(result: &Value) -> String {
