@@ -14,7 +14,7 @@ use crate::people::register::{Register, Status};
 use crate::record::rejection::Reason;
 use crate::record::short_key::is_same;
 
-/// A small file gets a small table. The largest takes 34 MB, and more for ids longer than a head.
+/// A small load gets a small table. The largest takes 34 MB, and more for ids longer than a head.
 const SLOTS_MIN: usize = 1 << 10;
 const SLOTS_MAX: usize = 1 << 19;
 
@@ -58,7 +58,7 @@ fn parts(id: &str) -> (&[u8], &[u8]) {
     id.as_bytes().split_at(id.len().min(HEAD_BYTES))
 }
 
-/// The ids of the last rows of one file.
+/// The ids of the last rows of one reader, which keeps them from one file to the next.
 #[derive(Default)]
 pub struct RecentIds {
     hasher: DefaultHashBuilder,

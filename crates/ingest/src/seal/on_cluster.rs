@@ -10,6 +10,7 @@ use std::ops::Range;
 
 use serde::{Deserialize, Serialize};
 
+use crate::people::recent_ids::RecentIds;
 use crate::readers::tally::Tally;
 use crate::record::sort_key::Row;
 use crate::seal::intake::Intake;
@@ -140,7 +141,9 @@ pub fn read_part(task: &Task<'_>) -> Result<Vec<u8>> {
             bytes.set(bytes.get() + more);
             true
         };
-        let read = |sorter: &mut Sorter<'_>| table_pipeline::read(&file, intake, sorter, goes_on);
+        let read = |sorter: &mut Sorter<'_>| {
+ let mut recent = RecentIds::beside(sorter.rows_max);
+ table_pipeline::read(&file, (intake, &mut recent), sorter, goes_on) };
         let (tally, pieces) = scatter((task.storage, task.folder), (buckets, task.memory), read)?;
         Ok((tally, bytes.get(), pieces))
     })

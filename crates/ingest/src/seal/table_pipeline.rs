@@ -65,6 +65,7 @@ impl Table<'_> {
         let read_all = |number: usize, news: std::sync::mpsc::Sender<(u64, u64)>| {
             let (mut spilled, mut tallies) = (Spilled::new(limits.spill), Vec::new());
             let mut sorter = Sorter::new(buckets, memory, |it| spilled.take(it));
+            let mut recent = RecentIds::beside(sorter.rows_max);
             if let Some(path) = self.waiting.as_ref().filter(|_| number == 0) {
                 take_waiting(path, &mut sorter).map_err(|it| (0, it))?;
             }
@@ -73,7 +74,7 @@ impl Table<'_> {
                 let goes_on = |rows, bytes| {
                     news.send((rows, bytes)).is_ok() && !has_failed.load(Ordering::Relaxed)
                 };
-                let tally = read(part, self.intake, &mut sorter, goes_on);
+                let tally = read(part, (self.intake, &mut recent), &mut sorter, goes_on);
                 tallies.push((
                     at,
                     *file,
@@ -140,27 +141,27 @@ pub fn take_waiting(path: &table::Table, sorter: &mut Sorter<'_>) -> Result<()> 
     held_rows::read(path, |rows| sorter.take(rows))
 }
 
-/// Reads one file to its end, or until `goes_on`, which hears of the rows and bytes, says no.
+/// Reads one file to its end, or until `goes_on`, which hears of the rows and bytes, says no. The `recent` ids may be those of earlier
+/// files of the same intake.
 ///
 /// # Errors
 /// When the file cannot be read; any error of the sorter.
 pub fn read(
     file: &SourceFile,
-    intake: &Intake,
+    (intake, recent): (&Intake, &mut RecentIds),
     sorter: &mut Sorter<'_>,
     goes_on: impl Fn(u64, u64) -> bool,
 ) -> Result<Tally> {
     let mut finder = SiteFinder::new(&intake.sites, intake.hosts.get(&file.mapping.name));
     let (mut tally, mut rows) = (Tally::default(), SourceRows::open(file)?);
-    let (mut bytes_done, mut packed, mut recent) =
-        (0, Vec::<Row>::new(), RecentIds::beside(sorter.rows_max));
+    let (mut bytes_done, mut packed) = (0, Vec::<Row>::new());
     while let Some(mut chunk) = rows.next_chunk()? {
         if let Some(points) = &intake.stand_ins {
             points.name_cells(&mut chunk, &file.mapping);
         }
         chunk.note(&file.mapping, &mut tally);
         packed.clear();
-        intake.pack(&chunk, file, (&mut recent, &mut finder), &mut tally, &mut packed);
+        intake.pack(&chunk, file, (recent, &mut finder), &mut tally, &mut packed);
         sorter.take(&packed)?;
         let before = std::mem::replace(&mut bytes_done, rows.bytes_done());
         if !goes_on(
