@@ -123,7 +123,9 @@ impl CandidateLists {
         let groups = &mut self.groups[listed.groups()];
         if listed.band != band.number {
             listed.band = band.number;
-            groups.iter_mut().for_each(|group| group.set_band(band, counts));
+            for group in &mut *groups {
+                group.set_band(band, counts);
+            }
         }
         Candidates { groups, len: index(listed.len) }
     }

@@ -209,7 +209,7 @@ impl Counts {
     /// Whether a place is the home, or has an observation of another day.
     #[inline]
     pub fn is_known(&self, place: usize) -> bool {
-        (place == Month::HOME) | (self.places[place].bands > NOTHING)
+        self.places[place].bands > NOTHING || place == Month::HOME
     }
 
     /// For four links, the chance that a sighting at the link's place has the link's antenna.

@@ -159,7 +159,7 @@ impl Filter {
             }
             Slot { place: seen.place, link: seen.link, .. } = frame.slots()[slot];
             if next.antenna.is_some() {
-                let is_repeat = (next.antenna == seen.antenna) & (next.place == seen.place);
+                let is_repeat = next.antenna == seen.antenna && next.place == seen.place;
                 let inertia = learned.inertia_after(next.first - seen.last);
                 let anew = (1.0 - inertia) * reached.emission;
                 let of_first_event = select_unpredictable(is_repeat, anew / (inertia + anew), 1.0);
@@ -201,7 +201,7 @@ impl Step {
             for (candidate, chance) in (position * LANES..).zip(arrival.chance.to_array()) {
                 // No branch, since which candidates are kept cannot be predicted.
                 self.contenders[contenders] = number(candidate);
-                contenders += usize::from((chance * margin >= best) & (candidate < len));
+                contenders += usize::from(chance * margin >= best && candidate < len);
                 best = select_unpredictable(chance > best, chance, best);
             }
         }
