@@ -1,6 +1,6 @@
 //! Keeps each customer's home and placement on the shelf, so that a month's places are drawn once however many passes need them.
 //!
-//! A catalogue infers stays in two rounds of learning and in one or two counts, and a night does so for its series and for
+//! A catalogue infers stays in two rounds of learning and in one or two counts, and so do the night's series and many
 //! questions. The first such pass writes a table for each range of people. The others read it, and most then need no sightings.
 //! Guarantee: a pass counts the same with the tables as without them. Proof: ../bounding/tally.md.
 
