@@ -11,6 +11,9 @@ use crate::tools::Tool;
 /// How many of the slowest tests are listed.
 const SLOWEST: usize = 20;
 
+/// How many lines of a failed test's message are repeated.
+const MESSAGE_LINES: usize = 12;
+
 /// Something that was not checked.
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Skip {
@@ -28,6 +31,8 @@ pub(super) struct Summary {
     ignored: u32,
     pub(super) skips: BTreeSet<Skip>,
     pub(super) failures: Vec<String>,
+    /// What the failed tests said. The end of a long log is often all that is kept of it.
+    messages: Vec<String>,
 }
 
 impl Summary {
@@ -52,6 +57,7 @@ impl Summary {
 
     /// Takes in what a test program printed.
     pub(super) fn read(&mut self, program: &str, output: &str) {
+        self.messages.extend(messages(output));
         for line in output.lines() {
             if let Some((need, test)) =
                 line.strip_prefix(testkit::SKIPPED).and_then(|it| it.split_once(": "))
@@ -77,6 +83,7 @@ impl Summary {
         self.ignored += other.ignored;
         self.skips.extend(other.skips);
         self.failures.extend(other.failures);
+        self.messages.extend(other.messages);
     }
 
     /// Makes a failure of each skip whose need is not `allowed`.
@@ -86,6 +93,15 @@ impl Summary {
             format!("{what}: provide {need}, or declare it with --allow-skips")
         }));
     }
+}
+
+/// The first lines under each heading `---- NAME stdout ----`, with which the harness reports a failure.
+fn messages(output: &str) -> impl Iterator<Item = String> {
+    output.split("\n---- ").skip(1).map(|section| {
+        let lines = section.lines().take_while(|line| *line != "failures:");
+        let lines: Vec<_> = lines.filter(|line| !line.is_empty()).take(MESSAGE_LINES).collect();
+        format!("---- {}", lines.join("\n"))
+    })
 }
 
 /// A figure of `ok. 12 passed; 0 failed; 1 ignored; …`.
@@ -112,6 +128,9 @@ impl fmt::Display for Summary {
                 writeln!(out, "{:>6} s  {name}", time.as_secs())?;
             }
         }
+        for message in &self.messages {
+            writeln!(out, "\n{message}")?;
+        }
         writeln!(out)?;
         for Skip { need, what } in &self.skips {
             writeln!(out, "{}{need}: {what}", testkit::SKIPPED)?;
@@ -134,12 +153,23 @@ test quick ... ok <0.250s>
 test long ... ignored, takes an hour
 test slow ... ok <61.000s>
 test wrong ... FAILED <2.000s>
+
+failures:
+
+---- wrong stdout ----
+
+thread 'wrong' panicked at door.rs:7:5:
+3 is not 4
+
+failures:
+    wrong
+
 test result: FAILED. 2 passed; 1 failed; 1 ignored; 0 measured; 0 filtered out; finished in 61.00s
 SKIPPED for lack of age: backups::quick
 ";
 
     #[test]
-    fn tests_are_counted_and_named_with_the_slowest_first() {
+    fn tests_are_counted_and_named_with_the_slowest_first_and_failures_say_why() {
         let mut summary = Summary::default();
         summary.read("door", OUTPUT);
         let expected = "
@@ -147,6 +177,10 @@ Slowest tests, beside others
     61 s  door slow
      2 s  door wrong
      0 s  door quick
+
+---- wrong stdout ----
+thread 'wrong' panicked at door.rs:7:5:
+3 is not 4
 
 SKIPPED for lack of age: door backups::quick
 FAILED door wrong
