@@ -16,6 +16,10 @@
 //! What depends on the network is in [`Learned`], which `learning` estimates from noisy sums. All other numbers are in
 //! `parameters`. Guarantee: a person's month is a function of their sightings, address and token, of the public network
 //! and calendar, and of [`Learned`]. The method: docs/method.md.
+//!
+//! Only Quorate's own crates use this one, and its items may change in any version.
+
+#![doc(hidden)]
 
 mod calendar;
 mod geometry;

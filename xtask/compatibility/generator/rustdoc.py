@@ -15,8 +15,8 @@ Json = Any
 # The version of rustdoc's JSON that the generator understands, that of Rust 1.100.
 FORMAT_VERSION = 61
 
-# The crates for tests and tasks, and `estimator`, which is hidden as a whole.
-NOT_PROMISED = {"accuracy", "compatibility", "estimator", "fuzzer", "peers", "rehearsal", "testkit"}
+# The crates for tests and tasks, and `estimator` and `stays`, which are hidden as a whole.
+NOT_PROMISED = {"accuracy", "compatibility", "estimator", "fuzzer", "peers", "rehearsal", "stays", "testkit"}
 
 
 def output(*command: str | Path) -> str:
