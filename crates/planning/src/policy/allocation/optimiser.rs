@@ -7,10 +7,10 @@ use publication::product::Properties;
 use publication::{Measure, View};
 use support::float;
 
-use super::Facts;
 use super::demand::{Demand, Setting, SumBound};
 use super::offers::{Offers, Terms};
-use crate::plan::{Family, Marginal, Quality};
+use super::{Facts, Shown};
+use crate::plan::{Family, Marginal, PrivatePlan, Quality};
 use crate::policy::ProductPolicy;
 use crate::policy::clip::can_weigh;
 use crate::policy::margins::whole;
@@ -42,6 +42,8 @@ const KINDS_OF_CUSTOMER: f64 = 0.012;
 /// A table with its offers.
 struct Valued {
     demand: Demand,
+    /// If its own cells are only forecast: those of the coarser tables that were published.
+    coarser: Vec<Demand>,
     offers: Offers,
     /// The most that its people may cost, in billionths.
     most: f64,
@@ -76,13 +78,12 @@ impl<'own> Optimiser<'own> {
     /// Forecasts what each price buys in the tables of a product.
     pub(super) fn value(&mut self, own: &ProductPolicy) {
         let (Some(claim), name) = (&own.claim, own.product.name) else { return };
-        let earlier = self.facts.earlier.get(name).map_or(&[][..], Vec::as_slice);
         for (family, table) in tables(own) {
             let key = (name, table.name.clone());
             if self.tables.contains_key(&key) {
                 continue;
             }
-            let shown = earlier.iter().find_map(|it| it.tables.get(&table.name));
+            let shown = self.shown(own, table);
             let limits = claim.limits.get(&table.name).copied().unwrap_or_default();
             let forecast = |shown| Demand::of(own.product, family, table, &self.setting, shown);
             let mut demand = match limits.pooling {
@@ -140,9 +141,40 @@ impl<'own> Optimiser<'own> {
             let main_sum = sums.first().copied().filter(|_| needs_sum);
             let was_empty = shown.is_some_and(|it| it.cells.is_empty());
             let is_established = shown.is_some_and(|it| it.is_established);
-            self.tables
-                .insert(key, Valued { demand, offers, most, was_empty, is_established, main_sum });
+            let is_forecast = shown.is_none() && limits.pooling.is_none();
+            let coarser =
+                if is_forecast { self.published_coarser(own, family, table) } else { Vec::new() };
+            self.tables.insert(
+                key,
+                Valued { demand, coarser, offers, most, was_empty, is_established, main_sum },
+            );
         }
+    }
+
+    /// What the newest earlier release that has a table showed of it.
+    fn shown(&self, product: &ProductPolicy, table: &Marginal) -> Option<&'own Shown> {
+        let earlier = self.facts.earlier.get(product.product.name)?;
+        earlier.iter().find_map(|release| release.tables.get(&table.name))
+    }
+
+    /// The cells of the product's tables that are by some of a table's keys, and have published any.
+    fn published_coarser(
+        &self,
+        product: &ProductPolicy,
+        family: &Family,
+        table: &Marginal,
+    ) -> Vec<Demand> {
+        let keys = PrivatePlan::dimensions(family, table);
+        let mut coarser = Vec::new();
+        for (family, other) in tables(product) {
+            let shown = self.shown(product, other).filter(|shown| !shown.cells.is_empty());
+            let is_coarser =
+                PrivatePlan::dimensions(family, other).iter().all(|key| keys.contains(key));
+            if shown.is_some() && is_coarser {
+                coarser.push(Demand::of(product.product, family, other, &self.setting, shown));
+            }
+        }
+        coarser
     }
 
     /// The most noise of use against subtraction that a table's cells can bear. It spares further cells from being hidden.
@@ -206,7 +238,9 @@ impl<'own> Optimiser<'own> {
         let for_people =
             table.demand.needed(self.floor, (level * offer.people).min(table.most) / 1e9);
         let for_sum = table.main_sum.map_or(0.0, |bound| bound.needed(level * offer.sums[0] / 1e9));
-        table.demand.accurate(for_people.max(for_sum))
+        // A cell has no more people than the coarser one in which it lies, whatever the forecast says.
+        let demands = table.coarser.iter().chain([&table.demand]);
+        demands.map(|demand| demand.accurate(for_people.max(for_sum))).fold(f64::INFINITY, f64::min)
     }
 
     /// The families of a product with those that go beside a nearly empty table, if any is still to be added.

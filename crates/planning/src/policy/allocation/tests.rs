@@ -396,6 +396,23 @@ fn a_policy_that_promises_ranges_pools_only_trips() {
 }
 
 #[test]
+fn a_table_gives_way_where_a_coarser_one_has_published_only_its_largest_cell() {
+    let policy = catalogue(&[("coverage = []", "coverage = [\"M\"]")]).1.unwrap();
+    let tables_after = |cells: Vec<f64>, hidden| {
+        let shown = Shown { threshold: 400.0, limit: 12.0, hidden, cells, ..Shown::default() };
+        let known = Known { tables: [("flow_daypart".to_owned(), shown)].into(), size: None };
+        let earlier = [("trips", vec![Arc::new(known)])].into();
+        names(&policy.allocated(october(), &Facts { earlier, ..of_size(400_000) }), "trips")
+    };
+    let [finer, fallback] =
+        ["flow_daypart_day_type_purpose", "daypart_day_type_purpose"].map(str::to_owned);
+    let after_large_cells = tables_after([vec![0.0; 10], vec![100.0; 2]].concat(), 0.0);
+    assert!(after_large_cells.contains(&finer), "{after_large_cells:?}");
+    let after_one_cell = tables_after(vec![1.0], 500.0);
+    assert!(!after_one_cell.contains(&finer) && after_one_cell.contains(&fallback));
+}
+
+#[test]
 fn a_table_of_the_month_before_stays_however_poor_its_forecast() {
     let policy = catalogue(&[]).1.unwrap();
     let table = "district_dwell".to_owned();
