@@ -18,7 +18,7 @@ use std::path::{Path, PathBuf};
 use std::sync::atomic::Ordering::Relaxed;
 use std::sync::atomic::{AtomicU64, AtomicUsize};
 use std::thread::ScopedJoinHandle;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use error::{Code, Error, Result};
 use planning::plan::PrivatePlan;
@@ -38,6 +38,7 @@ use passes::placements::PlacementTables;
 pub use passes::ranges::{count_all_on, count_on, count_range};
 use passes::recall::Use;
 use passes::settings::Settings;
+use passes::time_limit::TimeLimit;
 #[doc(hidden)]
 pub use reading::inputs::reads_night_homes;
 #[doc(hidden)]
@@ -135,7 +136,7 @@ pub const STOPPED: Code = Code::F04;
 pub struct Effort<'effort> {
     /// Threads of this machine.
     pub threads: usize,
-    /// The time after which it stops.
+    /// It stops once a thread has tallied rows for so long. Reading them and inferring stays do not count.
     pub limit: Option<Duration>,
     /// The bytes of all counters together. The last plans are given up as far as needed, but never the first.
     pub memory: usize,
@@ -191,7 +192,7 @@ pub fn count_all(
 ) -> Result<Vec<Sealed>> {
     let settings = Settings::of(plans.iter().map(|it| (it.0, it.1.clone().into())), snapshot)?;
     let keys: Vec<_> = plans.iter().map(|it| it.2).collect();
-    pass((&settings, &keys), snapshot, (effort, Instant::now()), (None, None))
+    pass((&settings, &keys), snapshot, (effort, &TimeLimit::new(effort.limit)), (None, None))
 }
 
 /// Counts as [`count_here`] does. Stays, trips and night homes are taken from the `shelf`, or else derived and put there.
@@ -221,7 +222,7 @@ pub fn count_all_with(
     (snapshot, effort): (&Snapshot, &Effort<'_>),
     check: &dyn Fn(&[&Path]) -> Result<()>,
 ) -> Result<Vec<Sealed>> {
-    let begun = Instant::now();
+    let limit = TimeLimit::new(effort.limit);
     let keys: Vec<_> = plans.iter().map(|(.., key)| *key).collect();
     let counts = || plans.iter().map(|(plan, stage, _)| (*plan, stage.clone().into()));
     let is_question = plans.iter().any(|(plan, ..)| plan.is_question());
@@ -230,7 +231,7 @@ pub fn count_all_with(
         let is_recalled = matches!(using, Some(Use::Read(..)));
         let placements =
             (!is_recalled).then(|| PlacementTables::of(shelf, settings, snapshot)).flatten();
-        pass_with_placements((settings, &keys), snapshot, (effort, begun), (using, placements))
+        pass_with_placements((settings, &keys), snapshot, (effort, &limit), (using, placements))
     };
     // Products of stays share one reading of the month, which gives them the night homes too.
     let may_recall = is_question || plans.iter().all(|(plan, ..)| !plan.view.is_of_stays());
@@ -286,9 +287,9 @@ pub fn prepare(
         return Ok(());
     }
     check(&settings.sources.paths.iter().map(PathBuf::as_path).collect::<Vec<_>>())?;
-    let effort = Effort::of(threads, None);
+    let (effort, limit) = (Effort::of(threads, None), TimeLimit::new(None));
     let kept = (Some(Use::Write(shelf)), PlacementTables::of(shelf, &settings, snapshot));
-    pass_with_placements((&settings, &[]), snapshot, (&effort, Instant::now()), kept).map(drop)
+    pass_with_placements((&settings, &[]), snapshot, (&effort, &limit), kept).map(drop)
 }
 
 /// Whether the disk holds the lists of a month that a pass would keep.
@@ -304,12 +305,12 @@ fn make_room(shelf: &Shelf, snapshot: &Snapshot, settings: &Settings) -> bool {
 fn pass_with_placements(
     plans: (&Settings, &[BoundingKey]),
     snapshot: &Snapshot,
-    (effort, begun): (&Effort<'_>, Instant),
+    (effort, limit): (&Effort<'_>, &TimeLimit),
     (shelf, tables): (Option<Use<'_>>, Option<PlacementTables<'_>>),
 ) -> Result<Vec<Sealed>> {
-    let count = || pass(plans, snapshot, (effort, begun), (shelf, tables.as_ref()));
+    let count = || pass(plans, snapshot, (effort, limit), (shelf, tables.as_ref()));
     count().or_else(|cause| {
-        in_time(begun, effort.limit)?;
+        limit.check()?;
         let ranges = ranges(snapshot.persons, effort.threads);
         let removed = ranges
             .iter()
@@ -322,7 +323,7 @@ fn pass_with_placements(
 fn pass(
     (settings, keys): (&Settings, &[BoundingKey]),
     snapshot: &Snapshot,
-    (effort, begun): (&Effort<'_>, Instant),
+    (effort, limit): (&Effort<'_>, &TimeLimit),
     (shelf, tables): (Option<Use<'_>>, Option<&PlacementTables<'_>>),
 ) -> Result<Vec<Sealed>> {
     if snapshot.persons == 0 {
@@ -333,7 +334,7 @@ fn pass(
     let go_on = |people: usize, fit: usize| {
         let people = u64::try_from(people).unwrap_or_default();
         (effort.progress)(read.fetch_add(people, Relaxed) + people, snapshot.persons.into());
-        in_time(begun, effort.limit).map(|()| wanted.fetch_min(fit, Relaxed).min(fit))
+        wanted.fetch_min(fit, Relaxed).min(fit)
     };
     let ranges = ranges(snapshot.persons, effort.threads);
     let count = |range: &Range<u32>| {
@@ -346,7 +347,7 @@ fn pass(
             (settings, keys),
             (&files, range, &whom),
             (memory, recall, placements.unwrap_or_default()),
-            go_on,
+            (limit, go_on),
         )
     };
     let counted: Vec<_> = std::thread::scope(|scope| {
@@ -376,11 +377,6 @@ fn pass(
 pub fn tables_of<'own>(plan: &PrivatePlan, snapshot: &'own Snapshot) -> Result<Vec<&'own Path>> {
     let inputs = plan.passes().into_iter().map(|it| reading::inputs::of(&it, snapshot));
     Ok(inputs.collect::<Result<Vec<_>>>()?.iter().flatten().map(|it| it.path).collect())
-}
-
-fn in_time(begun: Instant, limit: Option<Duration>) -> Result<()> {
-    let late = limit.filter(|it| begun.elapsed() > *it);
-    late.map_or(Ok(()), |it| Err(stopped(&format!("it took more than {} s", it.as_secs()))))
 }
 
 fn stopped(cause: &dyn std::fmt::Display) -> Error {

@@ -7,3 +7,4 @@ pub(super) mod placements;
 pub(super) mod ranges;
 pub(super) mod recall;
 pub(super) mod settings;
+pub(super) mod time_limit;

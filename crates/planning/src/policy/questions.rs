@@ -32,7 +32,7 @@ pub struct QuestionPolicy {
     pub delta: Delta,
     /// L by each dimension of rows that a question groups by.
     cells: BTreeMap<Dimension, u32>,
-    /// How long a question is counted at most, in minutes.
+    /// How long the rows of a question are tallied at most, in minutes. Reading them and inferring stays do not count.
     minutes: NonZeroU32,
     /// The default accuracy, for a question that requests none; `rho` and `delta` are not used then.
     pub within: Option<Within>,

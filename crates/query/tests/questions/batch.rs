@@ -4,10 +4,13 @@ use std::cell::Cell;
 use std::fs;
 use std::num::NonZeroU64;
 use std::path::{Path, PathBuf};
+use std::time::Duration;
 
 use engine::run::{Batch, priced, read_ledger};
 use ingest::rights::{Request, leave_out};
-use measurement::count::{Constants, Counting, Effort, count_all, count_here, count_with};
+use measurement::count::{
+    Constants, Counting, Effort, STOPPED, Stage, count_all, count_here, count_with,
+};
 use planning::policy::Policy;
 use planning::product;
 use privacy::BoundingKey;
@@ -214,6 +217,22 @@ fn derived_stays_count_as_the_month_does_and_damaged_ones_are_derived_again() {
 }
 
 #[test]
+fn the_time_limit_stops_a_tally_but_not_the_inference_of_a_month() {
+    let operator = Operator::copy(&super::inference::SILENT.0.instance);
+    let snapshot = Vault::open(&operator.instance).unwrap().snapshot(october()).unwrap();
+    let question = "SELECT COUNT(*) FROM stay";
+    let plan = operator
+        .in_session(|session| session.decide(question).unwrap().plans().next().unwrap().clone());
+    let without_time = |stage: Stage| {
+        let key = BoundingKey::from_bytes([1; 16]);
+        count_here((&plan, stage), &snapshot, key, (1, Some(Duration::ZERO)))
+    };
+    // A round of learning reads everybody's month, and tallies no cell.
+    assert!(without_time(Stage::first_round()).is_ok());
+    assert_eq!(without_time(Stage::default()).err().unwrap().code(), STOPPED);
+}
+
+#[test]
 fn a_prepared_month_counts_as_its_stays_do_without_later_objectors() {
     let operator = Operator::copy(&super::inference::SILENT.0.instance);
     let (key, effort) = (BoundingKey::from_bytes([1; 16]), Effort::of(1, None));
@@ -221,7 +240,7 @@ fn a_prepared_month_counts_as_its_stays_do_without_later_objectors() {
     let shelf = Shelf::of(&vault, october(), "test").unwrap().unwrap();
     measurement::count::prepare(
         &shelf,
-        (&vault.snapshot(october()).unwrap(), &measurement::count::Stage::default()),
+        (&vault.snapshot(october()).unwrap(), &Stage::default()),
         1,
         &|_| Ok(()),
     )
@@ -253,7 +272,7 @@ fn kept_placements_change_no_count_and_damaged_ones_are_drawn_again() {
     let vault = Vault::open(&operator.instance).unwrap();
     let snapshot = vault.snapshot(october()).unwrap();
     let shelf = Shelf::of(&vault, october(), "test").unwrap().unwrap();
-    let stage = measurement::count::Stage::default();
+    let stage = Stage::default();
     measurement::count::prepare(&shelf, (&snapshot, &stage), 1, &|_| Ok(())).unwrap();
     // The stays and the trips of five days, and the placements of all.
     let mut tables = shelved(&operator);
@@ -304,7 +323,7 @@ fn a_nights_series_infers_the_month_for_questions_and_for_every_product() {
         assert!(kept.unwrap().equals(&alone.unwrap()), "{product}");
     };
     assert_counts_as_without_shelf("daily_presence", Counting::Cells(Constants::PRIOR));
-    let stage = measurement::count::Stage::default();
+    let stage = Stage::default();
     measurement::count::prepare(&shelf, (&snapshot, &stage), 1, &|_| {
         panic!("the month is read again")
     })

@@ -6,6 +6,7 @@
 
 use std::ops::Range;
 use std::sync::Arc;
+use std::time::{Duration, Instant};
 
 use error::Result;
 use privacy::BoundingKey;
@@ -17,6 +18,7 @@ use stays::learning::Round;
 use super::placements::Placements;
 use super::recall::Recall;
 use super::settings::{Count, Feed, Settings};
+use super::time_limit::TimeLimit;
 use crate::count::bounding::counters::Counters;
 use crate::count::bounding::tally::Tally;
 use crate::count::deriving::crossing::Crossing;
@@ -198,9 +200,10 @@ impl<'count> Counter<'count> {
         Ok(Self::Cells(cohorts, Box::new((Tap::new(&count.own), tally))))
     }
 
-    /// Counts the cells of those people of a block who are in every cohort.
-    fn add(&mut self, block: &Block, derived: &Derived) {
-        let Self::Cells(cohorts, own) = self else { return };
+    /// Counts the cells of those people of a block who are in every cohort, and returns how long that took.
+    fn add(&mut self, block: &Block, derived: &Derived) -> Duration {
+        let Self::Cells(cohorts, own) = self else { return Duration::ZERO };
+        let begun = Instant::now();
         let (own, tally) = &mut **own;
         for (at, role) in derived.roles.iter().enumerate() {
             if !role.is_in(own.feed.view) || !own.feed.is_paid_by(block.people[at]) {
@@ -224,6 +227,7 @@ impl<'count> Counter<'count> {
                 tally.add(person, &rows.iter().copied());
             }
         }
+        begun.elapsed()
     }
 
     fn bytes(&self) -> usize {
@@ -252,12 +256,12 @@ pub fn fitting(sizes: impl Iterator<Item = usize>, memory: usize) -> usize {
 /// `go_on` hears of each block how many people it had, and how many plans are left; it says how many are still wanted.
 ///
 /// # Errors
-/// `F04` when a table cannot be read; any error of `go_on`.
+/// `F04` when a table cannot be read, or the time limit is passed.
 pub fn count(
     (settings, keys): (&Settings, &[BoundingKey]),
     (files, range, whom): (&Files, &Range<u32>, &Whom),
     (memory, mut recall, mut placements): (usize, Option<Recall<'_>>, Placements<'_>),
-    go_on: impl Fn(usize, usize) -> Result<usize>,
+    (limit, go_on): (&TimeLimit, impl Fn(usize, usize) -> usize),
 ) -> Result<Vec<Counters>> {
     let mut month = settings.ground.as_ref().map(|ground| Month::new(Arc::clone(ground)));
     let mut counters = Vec::new();
@@ -272,6 +276,7 @@ pub fn count(
     let mut derived = Derived::default();
     derived.lists.resize(settings.derived.len(), Rows::default());
     derived.by_site.resize_with(settings.by_site.len(), SiteUses::new);
+    let mut tallied = Duration::ZERO;
     let with_sightings = !placements.are_known() || settings.needs_sightings();
     settings.sources.read((files, with_sightings), range, &whom.without_visits, |block| {
         whom.roles(block, &mut derived.roles);
@@ -293,11 +298,12 @@ pub fn count(
             }
         }
         for counter in &mut counters {
-            counter.add(block, &derived);
+            tallied += counter.add(block, &derived);
         }
+        limit.record(tallied);
         let fit = fitting(counters.iter().map(Counter::bytes), memory);
-        counters.truncate(go_on(block.people.len(), fit)?);
-        Ok(())
+        counters.truncate(go_on(block.people.len(), fit));
+        limit.check()
     })?;
     if let Some(Recall::Writing(writers)) = recall {
         writers.into_iter().for_each(super::recall::Writer::finish);

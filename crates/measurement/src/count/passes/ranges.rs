@@ -5,7 +5,7 @@
 
 use std::ops::Range;
 use std::path::Path;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use privacy::BoundingKey;
 use serde::{Deserialize, Serialize};
@@ -13,9 +13,10 @@ use serde::{Deserialize, Serialize};
 use super::bound_and_count::{Whom, count};
 use super::placements::Placements;
 use super::settings::Settings;
+use super::time_limit::TimeLimit;
 use crate::count::reading::blocks::Files;
 use crate::count::reading::scan::VaultFile;
-use crate::count::{Effort, Sealed, Stage, add, in_time, only, sealed, stopped};
+use crate::count::{Effort, Sealed, Stage, add, only, sealed, stopped};
 use error::Result;
 use planning::plan::PrivatePlan;
 use vault::instance::Instance;
@@ -94,8 +95,8 @@ pub fn count_range(task: &Task<'_>) -> Result<Vec<u8>> {
         let files = Files { tables: people.split_off(people.len().min(1)), people };
         let keys: Vec<_> = keys.iter().copied().map(BoundingKey::from_bytes).collect();
         let memory = usize::try_from(task.memory).map_or(*memory, |it| it.min(*memory));
-        let begun = Instant::now();
-        let go_on = |_, fit| in_time(begun, *limit).map(|()| fit);
+        let limit = TimeLimit::new(*limit);
+        let go_on = (&limit, |_, fit| fit);
         let without_shelf = || (memory, None, Placements::default());
         let count = || count((settings, &keys), (&files, &range, &whom), without_shelf(), go_on);
         let counted = std::thread::scope(|it| it.spawn(count).join());
