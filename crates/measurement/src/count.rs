@@ -195,7 +195,7 @@ pub fn count_all(
     pass((&settings, &keys), snapshot, (effort, &TimeLimit::new(effort.limit)), (None, None))
 }
 
-/// Counts as [`count_here`] does. Stays, trips and night homes are taken from the `shelf`, or else derived and put there.
+/// Counts as [`count_here`] does. Stays, trips, routines and night homes are taken from the `shelf`, or else derived and put there.
 ///
 /// `check` is given the files of rows before they are read.
 ///
@@ -255,20 +255,17 @@ pub fn count_all_with(
         }
     }
     let mut settings = Settings::of(counts(), snapshot)?;
-    // The series is what infers the month each night, so the same pass prepares it for questions.
-    let nightly = match (plans, counts().next()) {
-        ([_], Some((plan, stage))) if plan.is_series() && plan.view.is_of_stays() => Some(stage),
-        _ => None,
-    };
-    if let Some(stage) = &nightly {
-        settings.derive_for_questions(snapshot, stage);
+    // The night's series infers the month anyway, and so does the first question after a load. Either prepares it for later ones.
+    let keeps = recalling.is_some()
+        || matches!(plans, [(plan, ..)] if plan.is_series() && plan.view.is_of_stays());
+    if let Some((_, stage)) = counts().find(|(plan, _)| keeps && plan.view.is_of_stays()) {
+        settings.derive_for_questions(snapshot, &stage);
     }
-    let writes =
-        (nightly.is_some() || recalling.is_some()) && make_room(shelf, snapshot, &settings);
+    let writes = keeps && make_room(shelf, snapshot, &settings);
     count(&settings, writes.then_some(Use::Write(shelf)))
 }
 
-/// Puts a month's stays and trips on the `shelf` ahead of its first question, unless they are there or the disk is short.
+/// Puts a month's stays, trips and routines on the `shelf` ahead of its first question, unless they are there or the disk is short.
 ///
 /// # Errors
 /// As [`count_with`].

@@ -205,9 +205,9 @@ fn derived_stays_count_as_the_month_does_and_damaged_ones_are_derived_again() {
         ),
         "SELECT COUNT(*) FROM trip WHERE day = '2026-10-07'".to_owned(),
         "SELECT SUM(minutes) FROM trip WHERE day IN ('2026-10-05', '2026-10-08')".to_owned(),
-        format!("{people} routine"),
+        format!("{people} routine GROUP BY trips_a_day"),
     ];
-    assert_eq!(questions.each_ref().map(|it| days_read(it)), [5, 0, 0, 0, 5, 0, 5]);
+    assert_eq!(questions.each_ref().map(|it| days_read(it)), [5, 0, 0, 0, 0, 0, 0]);
     for file in shelved(&operator) {
         let mut bytes = fs::read(&file).unwrap();
         bytes[40] ^= 1;
@@ -274,10 +274,10 @@ fn kept_placements_change_no_count_and_damaged_ones_are_drawn_again() {
     let shelf = Shelf::of(&vault, october(), "test").unwrap().unwrap();
     let stage = Stage::default();
     measurement::count::prepare(&shelf, (&snapshot, &stage), 1, &|_| Ok(())).unwrap();
-    // The stays and the trips of five days, and the placements of all.
+    // The stays and the trips of five days, and the routines and placements of all.
     let mut tables = shelved(&operator);
     tables.sort_by_key(|table| table.metadata().unwrap().len());
-    assert_eq!(tables.len(), 11);
+    assert_eq!(tables.len(), 12);
     let placements = tables.pop().unwrap();
     let is_counted_right = |sql: &str| {
         let plan =
@@ -302,6 +302,9 @@ fn kept_placements_change_no_count_and_damaged_ones_are_drawn_again() {
     let mut bytes = fs::read(&placements).unwrap();
     bytes[40] ^= 1;
     fs::write(&placements, &bytes).unwrap();
+    for table in &tables {
+        fs::remove_file(table).unwrap();
+    }
     assert!(is_counted_right(routine) && fs::read(&placements).unwrap() != bytes);
 }
 
@@ -349,7 +352,7 @@ fn derived_stays_are_encrypted_follow_objections_and_lose_only_the_erased() {
         shelved(&operator).into_iter().map(|it| (fs::read(&it).unwrap(), it)).collect()
     };
     let prepared = written();
-    assert!(prepared.len() == 11 && prepared.iter().all(|(bytes, _)| bytes.starts_with(b"QENC1")));
+    assert!(prepared.len() == 12 && prepared.iter().all(|(bytes, _)| bytes.starts_with(b"QENC1")));
     assert!(
         shelved(&operator)
             .iter()
@@ -364,7 +367,7 @@ fn derived_stays_are_encrypted_follow_objections_and_lose_only_the_erased() {
 
     leave_out(&operator.instance, "silent-000777", Request::Erase, &SystemClock).unwrap();
     let (copied, vault) = (written(), Vault::open(&operator.instance).unwrap());
-    assert!(copied.len() == 11 && prepared.iter().all(|(_, file)| !file.exists()));
+    assert!(copied.len() == 12 && prepared.iter().all(|(_, file)| !file.exists()));
     let (gone, keys) =
         (vault.snapshot(october()).unwrap().excluded, vault.stay_key(october()).unwrap().unwrap());
     assert_eq!(gone.len(), 501);
@@ -374,7 +377,7 @@ fn derived_stays_are_encrypted_follow_objections_and_lose_only_the_erased() {
         assert!(persons.iter().all(|it| gone.binary_search(it).is_err()));
         filled += usize::from(!persons.is_empty());
     }
-    assert_eq!(filled, 11, "stays and trips of five days, and the placements");
+    assert_eq!(filled, 12, "stays and trips of five days, the routines and the placements");
     assert!((950..1_050).contains(&people("08")));
     assert!(written() == copied, "nothing was derived again");
 }

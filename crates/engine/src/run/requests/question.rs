@@ -26,7 +26,7 @@ use crate::run::{Outcome, Run};
 use planning::partner::Partner;
 
 impl Run<'_> {
-    /// Derives the newest month's stays and trips, so that its first question is as quick as the second. Nothing is counted.
+    /// Derives the newest month's stays, trips and routines, so that its first question is as quick as the second. Nothing is counted.
     ///
     /// # Errors
     /// A fault when the vault or the ledger cannot be read.

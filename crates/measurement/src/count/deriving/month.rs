@@ -98,8 +98,8 @@ impl Derivation {
     }
 
     /// Those that most questions use.
-    pub fn of_stays_and_trips(stage: &Stage) -> [Self; 2] {
-        [View::Stay, View::Trip].map(|view| Self {
+    pub fn for_questions(stage: &Stage) -> [Self; 3] {
+        [View::Stay, View::Trip, View::Routine].map(|view| Self {
             view,
             form: RowForm::Usual,
             zones: Zones::default(),
@@ -115,13 +115,13 @@ impl Derivation {
 
     /// Whether its rows say something of the whole month. They are filed under the first loaded day.
     pub const fn is_of_whole_month(&self) -> bool {
-        matches!(self.form, RowForm::NightHome)
+        matches!(self.form, RowForm::NightHome) || matches!(self.view, View::Routine)
     }
 
-    /// Whether its rows are worth keeping: they are few, each has a day, and they are the same for everybody who asks.
+    /// Whether its rows are worth keeping: they are few, and the same for everybody who asks.
     #[must_use]
     pub fn is_kept(&self) -> bool {
-        matches!(self.view, View::Stay | View::Trip)
+        matches!(self.view, View::Stay | View::Trip | View::Routine)
             && self.form != RowForm::Footfall
             && self.zones == Zones::default()
     }
@@ -129,7 +129,7 @@ impl Derivation {
     /// The learned values that it infers stays with; none if it needs no stays.
     pub fn infers_with(&self) -> Option<&Learned> {
         let needs_stays = Stage::matters_to_view(self.view) && !self.view.is_of_journeys();
-        (needs_stays && !self.is_of_whole_month()).then_some(&self.learned)
+        (needs_stays && self.form != RowForm::NightHome).then_some(&self.learned)
     }
 
     /// Whether its rows depend on more of the sightings than a kept record says.

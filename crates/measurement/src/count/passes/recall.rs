@@ -1,4 +1,4 @@
-//! The stays, trips and night homes of a month, kept for the next count, which then reads its days and infers nothing.
+//! The stays, trips, routines and night homes of a month, kept for the next count, which then reads its days and infers nothing.
 //!
 //! Each range of people has a table for each loaded day, or one for the whole month. Guarantee: a table that opens holds all rows that the month gives
 //! for its derivation, day and range; any other is derived again. Proof: ../bounding/tally.md.
@@ -93,9 +93,10 @@ impl Use<'_> {
         };
         let begin = |(day, table): (usize, Table)| Some((day, shelf.write(&table, &COLUMNS).ok()?));
         let writer = |list| {
-            Ok(Writer(
-                tables(shelf, settings, list, range)?.into_iter().filter_map(begin).collect(),
-            ))
+            let tables = tables(shelf, settings, list, range)?;
+            let is_of_whole_month = settings.derived[list].0.is_of_whole_month();
+            let only_day = tables.first().map(|(day, _)| *day).filter(|_| is_of_whole_month);
+            Ok(Writer { tables: tables.into_iter().filter_map(begin).collect(), only_day })
         };
         (0..settings.derived.len()).map(writer).collect::<Result<_>>().map(Recall::Writing)
     }
@@ -148,24 +149,29 @@ impl<'file> Reader<'file> {
     }
 }
 
-/// The table of each day. One that cannot be written is left unfinished, and the count goes on.
-pub struct Writer(Vec<(usize, TableWriter)>);
+/// Writes a derived list. A table that cannot be written is left unfinished, and the count goes on.
+pub struct Writer {
+    /// The table of each day.
+    tables: Vec<(usize, TableWriter)>,
+    /// The day under which all rows are filed, if they are of the whole month.
+    only_day: Option<usize>,
+}
 
 impl Writer {
     /// Appends the rows of a block.
     pub fn write(&mut self, block: &Block, list: &Rows) {
-        if self.0.is_empty() {
+        if self.tables.is_empty() {
             return;
         }
         let mut days: [(Vec<u32>, Vec<u64>); 32] = Default::default();
         for (person, at) in (block.first..).zip(0..block.people.len()) {
             for &row in list.of(at) {
-                let day = &mut days[time(row).0];
+                let day = &mut days[self.only_day.unwrap_or_else(|| time(row).0)];
                 day.0.push(person);
                 day.1.push(row);
             }
         }
-        self.0.retain_mut(|(day, table)| {
+        self.tables.retain_mut(|(day, table)| {
             let (persons, rows) = std::mem::take(&mut days[*day]);
             let columns: Vec<ArrayRef> =
                 vec![Arc::new(UInt32Array::from(persons)), Arc::new(UInt64Array::from(rows))];
@@ -175,6 +181,6 @@ impl Writer {
 
     /// Completes the tables, after the last block of the range.
     pub fn finish(self) {
-        self.0.into_iter().for_each(|it| drop(it.1.finish()));
+        self.tables.into_iter().for_each(|(_, table)| drop(table.finish()));
     }
 }

@@ -128,11 +128,11 @@ impl Settings {
         Ok(settings)
     }
 
-    /// Lets a pass over stays also derive what most questions read at a stage: stays, trips, and the night homes of a month
-    /// without addresses.
+    /// Lets a pass over stays also derive what most questions read at a stage: stays, trips, routines, and the night homes
+    /// of a month without addresses.
     pub fn derive_for_questions(&mut self, snapshot: &Snapshot, stage: &Stage) {
         let night_homes = snapshot.has_night_homes().then(Derivation::of_night_homes);
-        for derivation in Derivation::of_stays_and_trips(stage).into_iter().chain(night_homes) {
+        for derivation in Derivation::for_questions(stage).into_iter().chain(night_homes) {
             shared(&mut self.derived, (derivation, None));
         }
     }

@@ -5,7 +5,7 @@
 
 use publication::customers::Standing;
 
-use super::layout::{AMOUNT, DAY, PLACES, take};
+use super::layout::{AMOUNT, PLACES, take};
 use super::person::Person;
 
 const STANDINGS: [Standing; 3] = [Standing::AtAddress, Standing::Dormant, Standing::AtNightHome];
@@ -14,14 +14,10 @@ const STANDINGS: [Standing; 3] = [Standing::AtAddress, Standing::Dormant, Standi
 const SECTOR: std::ops::Range<u32> = PLACES[0].start..PLACES[1].end;
 const _: () = assert!(SECTOR.end - SECTOR.start == u32::BITS);
 
-/// The row, filed under `day`, that turns the `stored` person into the `housed` one; none if they are the same.
-pub fn of(stored: Person, housed: Person, day: u8) -> Option<u64> {
+/// The row that turns the `stored` person into the `housed` one; none if they are the same.
+pub fn of(stored: Person, housed: Person) -> Option<u64> {
     let standing = (0_u64..).zip(STANDINGS).find(|(_, standing)| *standing == housed.standing)?.0;
-    (housed != stored).then(|| {
-        u64::from(housed.sector) << SECTOR.start
-            | u64::from(day) << DAY.start
-            | standing << AMOUNT.start
-    })
+    (housed != stored).then(|| u64::from(housed.sector) << SECTOR.start | standing << AMOUNT.start)
 }
 
 /// The person of whom [`of`] made these rows.
@@ -38,7 +34,6 @@ pub fn housed(stored: Person, rows: &[u64]) -> Person {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::count::rows::derived_row::time;
 
     #[test]
     fn a_row_gives_back_any_sector_and_standing() {
@@ -46,9 +41,9 @@ mod tests {
         for sector in [0, 7, 65_535, 65_536, 3_000_000, vault::sectors::NONE] {
             for standing in STANDINGS {
                 let person = Person { sector, standing, ..stored };
-                let row = of(stored, person, 30);
+                let row = of(stored, person);
                 assert_eq!(housed(stored, row.as_slice()), person);
-                assert_eq!(row.map(|row| time(row).0), (person != stored).then_some(30));
+                assert_eq!(row.is_some(), person != stored);
             }
         }
     }

@@ -190,8 +190,7 @@ impl<'own> Lived<'own> {
         }
         match of.view {
             _ if of.form == RowForm::NightHome => {
-                let day = ground.days.first().map_or(0, |day| day.number);
-                rows.extend(night_home_row::of(self.person, self.housed(), day));
+                rows.extend(night_home_row::of(self.person, self.housed()));
             }
             view if view.is_of_journeys() => self.append_journeys(of, rows),
             View::Migration => {
