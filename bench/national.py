@@ -151,7 +151,7 @@ def true_daily_visitors(truth: Path) -> pd.Series:
     """Customers who stayed in a district and live elsewhere, on an average day."""
     visits = pd.read_csv(truth / "visit_days.csv")
     of_inhabitants = (visits.days * visits.people).groupby(visits.district).sum()
-    # Outsiders are only in the count of everybody present. They come for one stay, so a day has those of its fullest hour.
+    # Outsiders are only in the count of everybody present. A day has at least those of its fullest hour.
     keys = ["district", "day", "hour"]
     everybody = pd.read_csv(truth / "adults_present.csv", index_col=keys).customers
     moved = pd.read_csv(truth / "present.csv", index_col=keys).people_beyond_residents
