@@ -24,7 +24,7 @@ from month import PERIOD, Figures, timed
 from record import record
 
 DAYS = [f"{PERIOD}-{day:02}" for day in range(2, 9)]
-# Districts in the middle of London and of eleven other cities. Many are smaller than the reach of an antenna.
+# Districts in the middle of London and of twelve other cities. Many are smaller than the reach of an antenna.
 CENTRES = r"(EC|WC)\w+|W1[A-Z]?|SW1[A-Z]?|M[1-4]|B[1-5]|L[1-3]|LS[12]|G[1-5]|EH[1-3]|S1|BS1|NE1|NG1|LE1|CF10"
 PAGES = [
     "/places",
