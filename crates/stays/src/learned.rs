@@ -5,17 +5,14 @@ use serde::{Deserialize, Serialize};
 use crate::kind::{Kind, Way};
 use crate::lengths::{ByLength, CLASSES, middle, width};
 use crate::network::Antenna;
+use crate::network::ranks::{RANK_CLASSES, ranks_in};
 use crate::numbers::{float, floor, index, quantile};
 use crate::parameters::{
-    LENGTH_EDGES, NEIGHBOURS, PRIOR_HALF_HOURS, PRIOR_INERTIA, PRIOR_LENGTH_SPREAD, PRIOR_PACE,
+    LENGTH_EDGES, PRIOR_BLUR_M, PRIOR_HALF_HOURS, PRIOR_INERTIA, PRIOR_LENGTH_SPREAD, PRIOR_PACE,
     PRIOR_PASSES, PRIOR_PASSES_BY_WAY, PRIOR_SAME_ANTENNA, PRIOR_SLOWNESS, PRIOR_STAY_MINUTES,
     PRIOR_UNSEEN_SCALE,
 };
 use crate::unseen_scale::UnseenScale;
-
-/// The edges of the classes of ranks among an antenna's neighbours, each about half as much again as the last.
-const RANK_EDGES: [usize; 9] = [1, 2, 3, 5, 8, 12, 18, 27, 41];
-pub const RANK_CLASSES: usize = RANK_EDGES.len() + 1;
 
 /// The edges of the classes of gaps, in minutes, by which inertia is measured.
 const GAP_EDGES: [f32; 2] = [30.0, 90.0];
@@ -23,10 +20,6 @@ pub const GAP_CLASSES: usize = GAP_EDGES.len() + 1;
 
 /// The mean half-hours of use a day that stand for the classes of phones; each is √2 times the last.
 pub const USE_CLASSES: usize = 14;
-
-pub fn rank_class(rank: usize) -> usize {
-    RANK_EDGES.partition_point(|edge| *edge <= rank)
-}
 
 #[inline]
 pub fn gap_class(minutes: f32) -> usize {
@@ -47,6 +40,8 @@ pub fn use_class(half_hours: f32) -> usize {
 pub struct Learned {
     /// The chance that a resting phone's antenna on another night has a rank of each class among this one's neighbours.
     pub(crate) overlap: [f32; RANK_CLASSES],
+    /// The mean distance between its antennas of two nights, in metres.
+    pub blur_m: f32,
     /// The chance that it keeps its antenna by inertia, for each class of gaps.
     pub(crate) inertia: [f32; GAP_CLASSES],
     /// The share of phones in each class of use.
@@ -80,15 +75,15 @@ pub const AS_AROUND: u8 = b'.';
 impl Default for Learned {
     /// The prior.
     fn default() -> Self {
-        let mut overlap = [0.0; RANK_CLASSES];
-        for rank in 1..NEIGHBOURS {
-            overlap[rank_class(rank)] += float(rank + 1).powi(-2);
-        }
+        let of_class = |class| ranks_in(class).map(|rank| float(rank + 1).powi(-2)).sum();
+        let mut overlap: [f32; RANK_CLASSES] = std::array::from_fn(of_class);
+        overlap[0] = 0.0;
         overlap = normalised(overlap).map(|share| share * (1.0 - PRIOR_SAME_ANTENNA));
         overlap[0] = PRIOR_SAME_ANTENNA;
         let phones = |class: usize| log_normal(half_hours_at(float(class) + 0.5), PRIOR_HALF_HOURS);
         Self {
             overlap,
+            blur_m: PRIOR_BLUR_M,
             inertia: PRIOR_INERTIA,
             phone_use: normalised(std::array::from_fn(phones)),
             slowness: PRIOR_SLOWNESS,
@@ -143,11 +138,9 @@ impl Learned {
         (LENGTH_EDGES[class] + (position - float(class)) * width(class)) / self.root_of_spacing
     }
 
-    /// The chance that a place uses the antenna of each rank.
-    pub(crate) fn overlap_by_rank(&self) -> [f32; NEIGHBOURS] {
-        let mut ranks = [0.0_f32; RANK_CLASSES];
-        (0..NEIGHBOURS).for_each(|rank| ranks[rank_class(rank)] += 1.0);
-        std::array::from_fn(|rank| self.overlap[rank_class(rank)] / ranks[rank_class(rank)])
+    /// For each class of ranks, the chance that a place uses one particular antenna of it.
+    pub(crate) fn overlap_of_antenna(&self) -> [f32; RANK_CLASSES] {
+        std::array::from_fn(|class| self.overlap[class] / float(ranks_in(class).len()))
     }
 
     #[inline]

@@ -1,16 +1,19 @@
 //! The public geometry of a network: where the people of each antenna are, and which antennas lie around it.
 
+pub mod ranks;
+
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
 use rstar::RTree;
 use rstar::primitives::GeomWithData;
 
+use self::ranks::Ranks;
 use crate::geometry::Position;
-use crate::numbers::{Decision, Dice, float, floor, index, number, single};
+use crate::numbers::{Decision, Dice, float, index, number, single};
 use crate::parameters::{
-    ABROAD_M, ANTENNA_OFFSET, NEIGHBOUR_MAX_M, NEIGHBOURS, OUTSIDE_M, PLACE_SCATTER, RANKS_BY_AREA,
-    SMALL_CELL_REACH, SPACING_RANGE_M, USUAL_SECTOR_DEGREES,
+    ABROAD_M, ANTENNA_OFFSET, OUTSIDE_M, PLACE_SCATTER, SMALL_CELL_REACH, SPACING_RANGE_M,
+    USUAL_SECTOR_DEGREES,
 };
 
 /// An antenna as the list of cells describes it.
@@ -46,13 +49,15 @@ pub struct Antenna {
     pub district: u32,
     /// The way to it from anywhere if its position is unknown, and else zero.
     pub beyond_m: f32,
+    /// See [`Site::is_used`].
+    pub is_used: bool,
 }
 
 impl Antenna {
     fn beyond(metres: f32) -> Self {
         let spacing_m = SPACING_RANGE_M[1];
         let (middle, area) = (Position::default(), spacing_m * spacing_m);
-        Self { middle, spacing_m, area, mast: None, district: 0, beyond_m: metres }
+        Self { middle, spacing_m, area, mast: None, district: 0, beyond_m: metres, is_used: false }
     }
 
     /// The square of the way to another antenna: that of the straight distance, unless one lies beyond the network.
@@ -66,14 +71,6 @@ impl Antenna {
     }
 }
 
-/// An antenna that may serve a place which another one leads.
-#[derive(Clone, Copy)]
-pub struct Neighbour {
-    pub antenna: u32,
-    /// Below [`NEIGHBOURS`]; zero for the leading antenna itself.
-    pub rank: u32,
-}
-
 type Tree = RTree<GeomWithData<[f32; 3], u32>>;
 
 /// The antennas of a month. Two more follow them, which stand for all that lies outside the geography, and abroad.
@@ -82,7 +79,7 @@ pub struct Network {
     masts: usize,
     middles: Tree,
     /// Found when an antenna is first needed, since a question about one town uses few.
-    neighbours: Vec<OnceLock<Box<[Neighbour]>>>,
+    ranks: Vec<OnceLock<Ranks>>,
 }
 
 impl Network {
@@ -100,7 +97,7 @@ impl Network {
         let middles = Tree::bulk_load(middles.collect());
         antennas.extend([OUTSIDE_M, ABROAD_M].map(Antenna::beyond));
         Self {
-            neighbours: vec![OnceLock::new(); antennas.len()],
+            ranks: vec![OnceLock::new(); antennas.len()],
             masts: sites.iter().map(|site| index(site.mast) + 1).max().unwrap_or_default(),
             antennas,
             middles,
@@ -139,30 +136,6 @@ impl Network {
     #[inline]
     pub(crate) fn antenna(&self, number: u32) -> &Antenna {
         &self.antennas[index(number)]
-    }
-
-    /// An antenna itself, and then the others by the distance of their middles.
-    pub(crate) fn neighbours(&self, number: u32) -> &[Neighbour] {
-        self.neighbours[index(number)].get_or_init(|| self.find_neighbours(number).into())
-    }
-
-    fn find_neighbours(&self, number: u32) -> Vec<Neighbour> {
-        let mut neighbours = vec![Neighbour { antenna: number, rank: 0 }];
-        let Some(middle) = self.middle(number) else { return neighbours };
-        let nearest = self.middles.nearest_neighbor_iter_with_distance_2(middle.0);
-        let in_reach = nearest.take_while(|(_, squared)| *squared <= NEIGHBOUR_MAX_M.powi(2));
-        let others = in_reach.filter(|(other, _)| other.data != number);
-        for (rank, (other, squared)) in (1..NEIGHBOURS).zip(others) {
-            let spacing_m = self.antenna(number).spacing_m.max(self.antenna(other.data).spacing_m);
-            let rank = rank.max(floor(RANKS_BY_AREA * squared / spacing_m.powi(2)));
-            neighbours.extend(
-                (rank < NEIGHBOURS).then_some(Neighbour {
-                    antenna: other.data,
-                    rank: crate::numbers::number(rank),
-                }),
-            );
-        }
-        neighbours
     }
 
     /// The antenna in use whose middle is nearest to a position.
@@ -216,5 +189,6 @@ fn antenna(site: &Site, masts: &Tree) -> Antenna {
         mast: Some(site.mast),
         district: site.district,
         beyond_m: 0.0,
+        is_used: site.is_used,
     }
 }

@@ -32,8 +32,6 @@ pub const SMALL_CELL_REACH: f32 = 0.3;
 pub const PLACE_SCATTER: f32 = 0.25;
 /// Masts that stand closer are one site, and a mast that is farther away says nothing more about an antenna's reach.
 pub const SPACING_RANGE_M: [f32; 2] = [100.0, 5_000.0];
-/// The nearest antennas that may serve a place: those of about twenty masts.
-pub const NEIGHBOURS: usize = 64;
 /// Where masts are few, such as at the edge of a town, an antenna ranks no higher than if so many others stood in each
 /// squared spacing of its distance. An even network has about 3.6.
 pub const RANKS_BY_AREA: f32 = 2.0;
@@ -162,6 +160,8 @@ pub const THINNED_KEEPS_MAX: f32 = 0.5;
 
 /// The chance that a resting phone uses its commonest antenna; the others share the rest by their squared rank.
 pub const PRIOR_SAME_ANTENNA: f32 = 0.7;
+/// The mean distance between the antennas of two nights: those that differ are about 700 m apart.
+pub const PRIOR_BLUR_M: f32 = 700.0 * (1.0 - PRIOR_SAME_ANTENNA);
 /// The chance that a resting phone keeps its antenna for no other reason than inertia, after up to 30, 90 and more minutes.
 pub const PRIOR_INERTIA: [f32; 3] = [0.3, 0.1, 0.0];
 /// Minutes of a trip over the root of its kilometres: 15 minutes for 4 km, and half an hour for 16 km.

@@ -47,6 +47,24 @@ fn motionless_people_make_no_trips() {
 }
 
 #[test]
+fn motionless_people_make_no_trips_where_masts_reach_over_a_hundred_others() {
+    let town = Town::new(5, 400).at_rest();
+    let radio = Radio { reach: 6, ..Radio::USUAL };
+    let [.., trips, _] = town.estimate(&town.sightings(radio)).totals;
+    let person_days = 400.0 * 7.0;
+    assert!(trips < 0.05 * person_days, "{trips}");
+}
+
+#[test]
+fn the_blur_is_the_mean_distance_between_the_masts_of_two_nights() {
+    let town = Town::new(5, 1_000).at_rest();
+    let learned = town.learn(&town.sightings(Radio { at_nearest: 0.5, ..Radio::USUAL }));
+    // Half of all pairs of nights have the nearest mast once, and an eighth have both of the others, which are diagonal.
+    let truth = town.spacing_m * (0.5 + std::f32::consts::SQRT_2 / 8.0);
+    assert!((learned.blur_m / truth - 1.0).abs() < 0.05, "{} for {truth}", learned.blur_m);
+}
+
+#[test]
 fn phone_use_alone_is_no_change() {
     let town = Town::new(6, 3_000);
     let radio = Radio { events_a_day: 20.0, quiet_day: Some(2), ..Radio::USUAL };

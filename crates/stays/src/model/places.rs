@@ -24,8 +24,9 @@ use crate::learned::Learned;
 use crate::model::placement::{Placement, SampledPlace, Span};
 use crate::model::{Context, Month, Phone, Sighting};
 use crate::network::Network;
+use crate::network::ranks::RANK_CLASSES;
 use crate::numbers::{Dice, float, index, number};
-use crate::parameters::{NEIGHBOURS, STEP_MINUTES, SWEEPS};
+use crate::parameters::{STEP_MINUTES, SWEEPS};
 use counts::Counts;
 use filter::Filter;
 
@@ -100,8 +101,8 @@ fn cut_at_bands<'all>(
 
 /// Room for one person after another.
 pub struct PlaceSampler {
-    /// The chance that a place uses the antenna of each rank among those around its leading one.
-    overlap: [f32; NEIGHBOURS],
+    /// See [`Learned::overlap_of_antenna`].
+    overlap: [f32; RANK_CLASSES],
     /// The antennas of the person, the home's first.
     antennas: Vec<u32>,
     /// For each antenna of the network, one more than its position among those; zero for all others.
@@ -116,7 +117,7 @@ pub struct PlaceSampler {
 impl PlaceSampler {
     pub fn new(network: &Network, learned: &Learned) -> Self {
         Self {
-            overlap: learned.overlap_by_rank(),
+            overlap: learned.overlap_of_antenna(),
             antennas: Vec::new(),
             positions: vec![0; network.len()],
             observations: Vec::new(),
@@ -133,8 +134,7 @@ impl PlaceSampler {
             return;
         }
         self.observe(phone, &context.calendar);
-        self.counts.start(&self.antennas, &self.positions, &self.overlap, &context.network);
-        self.counts.note_antennas(&self.observations);
+        self.counts.start(&self.antennas, &self.observations, &self.overlap, &context.network);
         self.filter.start(self.antennas.len());
         let dice = Dice { token: phone.token };
         for sweep in 0..SWEEPS {

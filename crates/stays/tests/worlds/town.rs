@@ -33,16 +33,23 @@ const RESORT: usize = SIDE * SIDE;
 pub struct Radio {
     /// The mean over people; zero for an event in every minute.
     pub events_a_day: f32,
-    /// The share of a resting phone's events at its nearest mast. Two neighbours share the rest.
+    /// The share of a resting phone's events at its nearest mast. Two others share the rest.
     pub at_nearest: f32,
+    /// How many masts away those two are; it divides half of the town's side.
+    pub reach: usize,
     /// A day on which phones are used half as much.
     pub quiet_day: Option<usize>,
     pub is_silent_at_night: bool,
 }
 
 impl Radio {
-    pub const USUAL: Self =
-        Self { events_a_day: 30.0, at_nearest: 0.75, quiet_day: None, is_silent_at_night: false };
+    pub const USUAL: Self = Self {
+        events_a_day: 30.0,
+        at_nearest: 0.75,
+        reach: 1,
+        quiet_day: None,
+        is_silent_at_night: false,
+    };
     pub const PERFECT: Self = Self { events_a_day: 0.0, at_nearest: 1.0, ..Self::USUAL };
 }
 
@@ -55,7 +62,7 @@ struct Stop {
 
 pub struct Town {
     seed: u64,
-    spacing_m: f32,
+    pub spacing_m: f32,
     network: Arc<Network>,
     calendar: Arc<Calendar>,
     lives: Vec<Vec<Stop>>,
@@ -218,8 +225,13 @@ impl Town {
         figures
     }
 
-    /// The figures after the model has learned from these sightings, with the noise of a large operator.
+    /// The figures after the model has learned from these sightings.
     pub fn estimate(&self, all: &[Vec<Sighting>]) -> Figures {
+        self.figures(all, &self.learn(all))
+    }
+
+    /// What the model learns from these sightings, with the noise of a large operator.
+    pub fn learn(&self, all: &[Vec<Sighting>]) -> Learned {
         let mut learned = Learned::default();
         for round in Round::ALL {
             let mut model = self.model(&learned);
@@ -243,7 +255,7 @@ impl Town {
                 learned.update(*aggregate, &NoisySum { values, sigma: 0.1 }, 50);
             }
         }
-        self.figures(all, &learned)
+        learned
     }
 
     pub fn figures(&self, all: &[Vec<Sighting>], learned: &Learned) -> Figures {
@@ -308,11 +320,10 @@ fn serving(life: &[Stop], minute: usize, radio: Radio, random: &mut Rng) -> Opti
     let next = life.partition_point(|stop| stop.start <= minute);
     let from = life[next - 1];
     if minute < from.end {
-        let neighbour = if random.bool() {
-            from.mast ^ 1
-        } else {
-            ((from.mast / SIDE) ^ 1) * SIDE + from.mast % SIDE
-        };
+        let across = |line: usize| ((line / radio.reach) ^ 1) * radio.reach + line % radio.reach;
+        let (row, column) = (from.mast / SIDE, from.mast % SIDE);
+        let neighbour =
+            if random.bool() { row * SIDE + across(column) } else { across(row) * SIDE + column };
         return Some(if from.mast == RESORT || random.f32() < radio.at_nearest {
             from.mast
         } else {

@@ -9,17 +9,18 @@ use wide::f32x4;
 use super::Observation;
 use crate::calendar::DAY_BANDS;
 use crate::model::Month;
+use crate::network::ranks::RANK_CLASSES;
 use crate::network::{Antenna, Network};
 use crate::numbers::index;
 use crate::parameters::{
-    AWAY_BY_DAY, AWAY_BY_NIGHT, HABIT_BANDS, NEIGHBOURS, NOVELTY_BANDS, OCCUPANCY_BY_ANTENNA,
+    AWAY_BY_DAY, AWAY_BY_NIGHT, HABIT_BANDS, NOVELTY_BANDS, OCCUPANCY_BY_ANTENNA,
     OVERLAP_PRIOR_SIGHTINGS, STRAY_SHARE, USUAL_HOME_MINUTES, USUAL_RUN_MINUTES,
 };
 
 /// The bands of a working day and of a free day.
 const BANDS: usize = 2 * DAY_BANDS;
 
-/// What is left of a count, by rounding, after all that was added has been taken out again.
+/// A count that is as good as none, such as what rounding leaves after all that was added has been taken out again.
 const NOTHING: f32 = 1e-3;
 
 /// One place's use of one antenna.
@@ -30,12 +31,12 @@ pub struct Link {
     sightings: f32,
 }
 
-/// A place, and an antenna that has a rank among the neighbours of its leading one.
-#[derive(Clone, Copy, Default)]
+/// A place, and an antenna that it may use.
+#[derive(Clone, Copy)]
 struct Pair {
     antenna: u32,
     place: u32,
-    rank: u32,
+    prior: f32,
 }
 
 /// The counts of one place.
@@ -48,6 +49,8 @@ struct PlaceCounts {
     by_band: [f32; BANDS],
     /// The share of each band in which its leading antenna is seen on other days, whatever place that is at.
     antenna_by_band: [f32; BANDS],
+    /// The bands in which that antenna is seen.
+    antenna_bands: f32,
     minutes: f32,
     departures: f32,
 }
@@ -62,6 +65,8 @@ pub struct Counts {
     links_of: Vec<Range<usize>>,
     /// Room for the links before they are sorted.
     pairs: Vec<Pair>,
+    /// Room for the antennas around one place, with their squared distances.
+    nearby: Vec<(u32, f32)>,
     seen: [f32; BANDS],
     away: [f32; BANDS],
     all_away: f32,
@@ -82,12 +87,12 @@ pub struct Band {
 }
 
 impl Counts {
-    /// Sets all counts to zero, for a person with these antennas. `positions` is one more than their inverse.
+    /// Sets all counts to zero, for a person with these antennas and observations.
     pub fn start(
         &mut self,
         antennas: &[u32],
-        positions: &[u32],
-        overlap: &[f32; NEIGHBOURS],
+        observations: &[Observation],
+        overlap: &[f32; RANK_CLASSES],
         network: &Network,
     ) {
         self.places.clear();
@@ -97,51 +102,63 @@ impl Counts {
             bands: 0.0,
             by_band: [0.0; BANDS],
             antenna_by_band: [0.0; BANDS],
+            antenna_bands: 0.0,
             minutes: 0.0,
             departures: 0.0,
         }));
         (self.seen, self.away, self.all_away) = ([0.0; BANDS], [0.0; BANDS], 0.0);
 
-        let pairs = self.find_pairs(antennas, positions, network);
+        self.note_antennas(observations);
+        self.find_pairs(antennas, overlap, network);
         // A counting sort by antenna, which leaves the first link of each to its own place.
         self.links_of.clear();
         self.links_of.resize(antennas.len(), 0..0);
-        for pair in &self.pairs[..pairs] {
+        for pair in &self.pairs {
             self.links_of[index(pair.antenna)].end += 1;
         }
         let mut start = 0;
         for links in &mut self.links_of {
             start += std::mem::replace(links, start..start + 1).end;
         }
-        self.links.resize(pairs, Link::default());
-        for &Pair { antenna, place, rank } in &self.pairs[..pairs] {
+        self.links.resize(self.pairs.len(), Link::default());
+        for &Pair { antenna, place, prior } in &self.pairs {
             let links = &mut self.links_of[index(antenna)];
             let position = if place == antenna { links.start } else { links.end };
             links.end += usize::from(place != antenna);
-            self.links[position] =
-                Link { place: index(place), prior: overlap[index(rank)], sightings: 0.0 };
+            self.links[position] = Link { place: index(place), prior, sightings: 0.0 };
         }
     }
 
-    /// Lists each place with each of the person's antennas among the neighbours of its leading one. Returns how many pairs
-    /// that makes.
-    fn find_pairs(&mut self, antennas: &[u32], positions: &[u32], network: &Network) -> usize {
-        self.pairs.resize(self.pairs.len().max(antennas.len() * NEIGHBOURS), Pair::default());
-        let mut pairs = 0;
-        for (place, leading) in (0..).zip(antennas) {
-            for neighbour in network.neighbours(*leading) {
-                // Each is written, and only the person's are kept, because a branch would be mispredicted.
-                let position = positions[index(neighbour.antenna)];
-                self.pairs[pairs] =
-                    Pair { antenna: position.wrapping_sub(1), place, rank: neighbour.rank };
-                pairs += usize::from(position > 0);
+    /// Lists each place with each of the person's antennas that it may use.
+    fn find_pairs(&mut self, antennas: &[u32], overlap: &[f32; RANK_CLASSES], network: &Network) {
+        self.pairs.clear();
+        self.nearby.resize(antennas.len(), (0, 0.0));
+        for (place, (counts, leading)) in (0..).zip(self.places.iter().zip(antennas)) {
+            // A place that is seldom seen is not expected at any far antenna, so those need not be weighed.
+            let is_home = index(place) == Month::HOME;
+            let is_expected = |chance: &f32| is_home || chance * counts.antenna_bands >= NOTHING;
+            let last_class = overlap.iter().rposition(is_expected).unwrap_or_default();
+            let ranks = network.ranks(*leading);
+            let squared_reach_m = ranks.squared_reach_m(last_class);
+            let mut len = 0;
+            for (antenna, other) in (0..).zip(&self.places) {
+                // Each is written, and only the near ones are kept, because a branch would be mispredicted.
+                let squared_m = counts.antenna.squared_distance(&other.antenna);
+                self.nearby[len] = (antenna, squared_m);
+                len += usize::from(squared_m <= squared_reach_m);
+            }
+            for &(antenna, squared_m) in &self.nearby[..len] {
+                let other = &self.places[index(antenna)].antenna;
+                let class = ranks.class_of(antennas[index(antenna)], other, squared_m);
+                if let Some(class) = class.filter(|class| *class <= last_class) {
+                    self.pairs.push(Pair { antenna, place, prior: overlap[class] });
+                }
             }
         }
-        pairs
     }
 
     /// Notes in which bands each antenna is seen, over the whole month.
-    pub fn note_antennas(&mut self, observations: &[Observation]) {
+    fn note_antennas(&mut self, observations: &[Observation]) {
         let mut seen = [0.0; BANDS];
         for observation in observations {
             if let Some(antenna) = observation.antenna {
@@ -150,6 +167,7 @@ impl Counts {
             }
         }
         for place in &mut self.places {
+            place.antenna_bands = place.antenna_by_band.iter().sum();
             for (bands, seen) in place.antenna_by_band.iter_mut().zip(seen) {
                 // One band is left out, or each sighting would vouch for itself.
                 *bands = (*bands - 1.0).max(0.0) / (seen + HABIT_BANDS);
