@@ -1,6 +1,6 @@
 """A week of a whole country: its loads, its releases, its pages, and its estimates beside the truth (docs/limits.md).
 
-    python national.py QUORATE SCRATCH [--sims 27000000] > national.json    # needs pandas, duckdb, pynacl
+    python national.py QUORATE SCRATCH [--sims 27000000] [--seed 1] > national.json    # needs pandas, duckdb, pynacl
 
 The settings are the defaults. Each day's files are deleted once they are loaded, so SCRATCH needs about 45 GB.
 A step that SCRATCH has finished is not repeated. The server listens on the loopback address only.
@@ -77,9 +77,9 @@ class Country:
             command, cwd=self.scratch / "data", env=environment, stdout=stdout, stderr=stderr, text=True
         )
 
-    def simulate(self, sims: int) -> Figures:
+    def simulate(self, sims: int, seed: int) -> Figures:
         world = f"--subscribers {sims} --days {len(DAYS)} --first-day {DAYS[0]} --varied --spread gb --pages 1"
-        used = self.run("simulate", "--dir", str(self.raw.parent), *world.split())
+        used = self.run("simulate", "--dir", str(self.raw.parent), "--seed", str(seed), *world.split())
         return used | {"gb": gigabytes(self.raw)}
 
     def load(self, day: str) -> Figures:
@@ -169,11 +169,12 @@ def main() -> None:
     for name in "quorate", "scratch":
         parser.add_argument(name, type=lambda path: Path(path).resolve())
     parser.add_argument("--sims", type=int, default=27_000_000)
+    parser.add_argument("--seed", type=int, default=1)
     given = parser.parse_args()
     country = Country(given.quorate, given.scratch)
     found: dict[str, object] = {"sims": given.sims}
     country.once("init", partial(country.run, "init", "."))
-    found["simulate"] = country.once("simulate", partial(country.simulate, given.sims))
+    found["simulate"] = country.once("simulate", partial(country.simulate, given.sims, given.seed))
     found["loads"] = [country.once(day, partial(country.load, day)) for day in DAYS]
     found["vault"] = country.once("vault", lambda: {"gb": gigabytes(given.scratch / "data/vault")})
     found["release"] = country.once("release", country.release)
@@ -182,7 +183,7 @@ def main() -> None:
     found["questions"] = {
         name: country.once(name, partial(country.run, "query", sql)) for name, sql in QUESTIONS.items()
     }
-    record(f"national.py QUORATE SCRATCH --sims {given.sims}", found)
+    record(f"national.py QUORATE SCRATCH --sims {given.sims} --seed {given.seed}", found)
 
 
 if __name__ == "__main__":

@@ -33,6 +33,7 @@ WORLDS = {
     "fit-postcodes-18": "leeds --events 18 --people 100000 --days 7 --seed 27 --postcodes",
     "fit-simulator-12": "demo --subscribers 30000 --days 6 --months 1 --seed 5",
     "fit-demo": "demo",
+    "fit-simulator-west-end": "demo --subscribers 150000 --days 7 --months 1 --seed 6 --west-end",
     "fresh-simulator-12": "demo --subscribers 40000 --days 20 --months 1 --seed 9",
     "fresh-diaries-48": "diaries --events 48 --people 30000 --days 14 --seed 31 --burst 4 --pingpong 1.5 --spacing 1.3",
     "fresh-leeds-24": "leeds --events 24 --people 90000 --days 7 --seed 32 --spacing 0.7 --burst 3",

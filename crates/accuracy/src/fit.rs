@@ -1,7 +1,7 @@
 //! Fits the numbers of the error model to some worlds, and tests them by leaving out one family of worlds at a time.
 //!
 //! The numbers get the least interval score. Each family weighs the same, and so does each world within it. Each number in
-//! turn moves to its best value within a span, and the span shrinks from round to round.
+//! turn moves to its best value within a span, and the span shrinks when a round moves none.
 
 use std::collections::BTreeMap;
 
@@ -117,6 +117,13 @@ fn samples_of(world: &World) -> Result<Vec<Sample>> {
             weight,
         });
     }
+    if samples.is_empty() {
+        return Err(format!(
+            "the world {} has no cell with this method's ranges; make it again",
+            world.name
+        )
+        .into());
+    }
     normalise(&mut samples);
     Ok(samples)
 }
@@ -164,17 +171,46 @@ fn descend(samples: &[&Sample]) -> ErrorModel {
     let mut best = ErrorModel([0.2; Term::ALL.len()]);
     let mut least = loss(&best);
     for span in SPANS {
-        for (term, step) in
-            (0..Term::ALL.len()).flat_map(|term| [1.0, -1.0, 0.5, -0.5].map(|step| (term, step)))
-        {
-            let mut tried = best;
-            tried.0[term] =
-                ((best.0[term] * f64::exp(step * span) * 100.0).round() / 100.0).max(NUMBER_MIN);
-            let found = loss(&tried);
-            if found < least {
-                (best, least) = (tried, found);
+        let mut before_round = f64::INFINITY;
+        while least < before_round {
+            before_round = least;
+            let steps = [1.0, -1.0, 0.5, -0.5];
+            for (term, step) in (0..Term::ALL.len()).flat_map(|term| steps.map(|step| (term, step)))
+            {
+                let mut tried = best;
+                tried.0[term] = ((best.0[term] * f64::exp(step * span) * 100.0).round() / 100.0)
+                    .max(NUMBER_MIN);
+                let found = loss(&tried);
+                if found < least {
+                    (best, least) = (tried, found);
+                }
             }
         }
     }
     best
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_fit_finds_numbers_that_lie_far_from_its_start() {
+        // A twentieth of each term's errors lie beyond 1.96 times its number, so that number is the best.
+        let truth: [f64; Term::ALL.len()] =
+            std::array::from_fn(|term| if term % 2 == 0 { 0.05 } else { 3.0 });
+        let sample = |term: usize, deviations: f64| Sample {
+            sizes: std::array::from_fn(|other| f64::from(other == term)),
+            missed: deviations * truth[term],
+            noise: [0.0; 2],
+            weight: 1.0,
+        };
+        let errors = (-100..=100).map(|step| f64::from(step) / 95.0 * Z95);
+        let samples: Vec<Sample> = errors
+            .flat_map(|deviations| (0..truth.len()).map(move |term| sample(term, deviations)))
+            .collect();
+        let found = descend(&samples.iter().collect::<Vec<_>>()).0;
+        let is_near = |(found, truth): (&f64, f64)| (found / truth - 1.0).abs() < 0.03;
+        assert!(found.iter().zip(truth).all(is_near), "{found:?}");
+    }
 }

@@ -8,8 +8,8 @@ use crate::network::Antenna;
 use crate::network::ranks::{RANK_CLASSES, ranks_in};
 use crate::numbers::{float, floor, index, quantile};
 use crate::parameters::{
-    LENGTH_EDGES, PRIOR_BLUR_M, PRIOR_HALF_HOURS, PRIOR_INERTIA, PRIOR_LENGTH_SPREAD, PRIOR_PACE,
-    PRIOR_PASSES, PRIOR_PASSES_BY_WAY, PRIOR_SAME_ANTENNA, PRIOR_SLOWNESS, PRIOR_STAY_MINUTES,
+    LENGTH_EDGES, PRIOR_HALF_HOURS, PRIOR_INERTIA, PRIOR_LENGTH_SPREAD, PRIOR_PACE, PRIOR_PASSES,
+    PRIOR_PASSES_BY_WAY, PRIOR_SAME_ANTENNA, PRIOR_SLOWNESS, PRIOR_STAY_MINUTES,
     PRIOR_UNSEEN_SCALE,
 };
 use crate::unseen_scale::UnseenScale;
@@ -40,8 +40,6 @@ pub fn use_class(half_hours: f32) -> usize {
 pub struct Learned {
     /// The chance that a resting phone's antenna on another night has a rank of each class among this one's neighbours.
     pub(crate) overlap: [f32; RANK_CLASSES],
-    /// The mean distance between its antennas of two nights, in metres.
-    pub blur_m: f32,
     /// The chance that it keeps its antenna by inertia, for each class of gaps.
     pub(crate) inertia: [f32; GAP_CLASSES],
     /// The share of phones in each class of use.
@@ -83,7 +81,6 @@ impl Default for Learned {
         let phones = |class: usize| log_normal(half_hours_at(float(class) + 0.5), PRIOR_HALF_HOURS);
         Self {
             overlap,
-            blur_m: PRIOR_BLUR_M,
             inertia: PRIOR_INERTIA,
             phone_use: normalised(std::array::from_fn(phones)),
             slowness: PRIOR_SLOWNESS,
@@ -117,6 +114,16 @@ impl Learned {
     pub fn share_of_trips_unseen(&self) -> Option<f32> {
         let unseen = self.unseen_scale.trips * self.unseen_trips?;
         Some(unseen / (1.0 + unseen))
+    }
+
+    /// How far a resting phone's antennas are spread, where one is a phone that always keeps the same.
+    ///
+    /// The first n antennas around a place cover n times the area of one, so this is the mean of √n.
+    #[must_use]
+    pub fn blur(&self) -> f32 {
+        let of_class = |class| ranks_in(class).map(|rank| float(rank + 1).sqrt()).sum::<f32>();
+        let chances = self.overlap_of_antenna().into_iter().enumerate();
+        chances.map(|(class, chance)| chance * of_class(class)).sum()
     }
 
     /// The mean half-hours from 06:00 to 22:00 in which a phone is used.

@@ -160,8 +160,6 @@ pub const THINNED_KEEPS_MAX: f32 = 0.5;
 
 /// The chance that a resting phone uses its commonest antenna; the others share the rest by their squared rank.
 pub const PRIOR_SAME_ANTENNA: f32 = 0.7;
-/// The mean distance between the antennas of two nights: those that differ are about 700 m apart.
-pub const PRIOR_BLUR_M: f32 = 700.0 * (1.0 - PRIOR_SAME_ANTENNA);
 /// The chance that a resting phone keeps its antenna for no other reason than inertia, after up to 30, 90 and more minutes.
 pub const PRIOR_INERTIA: [f32; 3] = [0.3, 0.1, 0.0];
 /// Minutes of a trip over the root of its kilometres: 15 minutes for 4 km, and half an hour for 16 km.

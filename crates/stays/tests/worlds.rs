@@ -56,12 +56,16 @@ fn motionless_people_make_no_trips_where_masts_reach_over_a_hundred_others() {
 }
 
 #[test]
-fn the_blur_is_the_mean_distance_between_the_masts_of_two_nights() {
+fn the_blur_grows_with_the_distance_of_the_masts_that_serve_a_place() {
     let town = Town::new(5, 1_000).at_rest();
-    let learned = town.learn(&town.sightings(Radio { at_nearest: 0.5, ..Radio::USUAL }));
-    // Half of all pairs of nights have the nearest mast once, and an eighth have both of the others, which are diagonal.
-    let truth = town.spacing_m * (0.5 + std::f32::consts::SQRT_2 / 8.0);
-    assert!((learned.blur_m / truth - 1.0).abs() < 0.05, "{} for {truth}", learned.blur_m);
+    let blur = |radio| town.learn(&town.sightings(radio)).blur();
+    assert!((blur(Radio { at_nearest: 1.0, ..Radio::USUAL }) - 1.0).abs() < 0.02);
+    // Of all pairs of nights, 3/8 have the nearest mast once, and 1/32 both of the others, which lie diagonally.
+    // A circle of radius r holds π r² masts, and somewhat fewer at the town's edge.
+    let root_of_masts = 3.0 * std::f32::consts::PI.sqrt();
+    let truth = 19.0 / 32.0 + root_of_masts * (3.0 / 8.0 + std::f32::consts::SQRT_2 / 32.0);
+    let found = blur(Radio { reach: 3, ..Radio::USUAL });
+    assert!((found / truth - 1.0).abs() < 0.1, "{found} for {truth}");
 }
 
 #[test]

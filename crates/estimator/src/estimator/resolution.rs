@@ -1,7 +1,7 @@
-//! Places that the network cannot tell from their neighbours, because too few masts serve them.
+//! Places that the network cannot tell from their neighbours, because too few masts serve them or they are too small.
 //!
 //! The error at a place's border falls with the root of its masts (`publication::uncertainty`). Under four, that error
-//! alone exceeds a third of the figure, and the authority around the place is the better thing to ask for.
+//! alone is about a third of the figure, and the authority around the place is the better thing to ask for.
 
 use std::collections::BTreeMap;
 
@@ -22,7 +22,7 @@ const MASTS_MIN: f64 = 4.0;
 pub struct UnresolvedPlace {
     /// Its code or name.
     pub place: String,
-    /// Each counts with the share of its area that lies in the place.
+    /// Each counts with the share of its area that lies in the place, and for less if it stands very near to others.
     pub masts: f64,
     /// The code of the authority that has most of a district; none for a zone, which can be drawn larger.
     pub larger_place: Option<String>,
@@ -75,7 +75,7 @@ impl UnresolvedPlace {
             |larger| format!("ask for {larger}, which contains it"),
         );
         format!(
-            "the network cannot tell {} well from its neighbours, since only {:.1} masts serve it; for a sharper figure, {remedy}",
+            "the network cannot tell {} well from its neighbours, since it has the area of only {:.1} masts; for a sharper figure, {remedy}",
             self.place, self.masts
         )
     }

@@ -3,6 +3,7 @@
 use jiff::civil::{Date, date};
 use publication::dimension::Dimension as D;
 use publication::dimension::bands::STAYERS;
+use publication::facts::Fact;
 use publication::{ANY, View, first_days};
 
 use super::operator::{DISTRICTS, Operator, Release, days};
@@ -39,6 +40,20 @@ fn a_weighted_sum_keeps_its_value_and_fewer_masts_widen_its_range() {
     let unresolved = estimator.unresolved_place(release, D::PresentIn, "LU7").unwrap();
     // Leighton Buzzard lies in Central Bedfordshire.
     assert_eq!(unresolved.larger_place.as_deref(), Some("E06000056"));
+}
+
+#[test]
+fn twice_the_blur_widens_a_range_as_a_quarter_of_the_masts_does() {
+    let range = |blur: f64, masts: f64| {
+        let mut operator = of_footfall(|_, _| 10_000.0);
+        let manifest = &mut operator.releases[0].manifest;
+        manifest.record(Fact::Blur(blur));
+        manifest.record(Fact::MastsOfPlaces(&[("LU1".to_owned(), masts)].into()));
+        let estimate = operator.one(&in_place(&DAILY_VISITORS, "LU1"));
+        estimate.figure().map(|figure| figure.high.unwrap() - figure.low).unwrap()
+    };
+    assert!((range(3.0, 16.0) - range(1.5, 4.0)).abs() < 1.0);
+    assert!(range(3.0, 16.0) > 1.2 * range(1.5, 16.0));
 }
 
 #[test]

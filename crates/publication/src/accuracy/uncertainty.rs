@@ -1,11 +1,11 @@
 //! The error of inferring stays and trips: one model for the ranges in a release's files and for those of the estimator.
 //!
 //! The logarithm of a figure's error is a sum of independent [`Term`]s. The standard deviation of each is a fitted number
-//! times a size that was measured for the figure: the share u of trips that left no trace, the masts of its place, or its
-//! customers. A release records the numbers, so its ranges never change.
+//! times a size that was measured for the figure: the share u of trips that left no trace, the blur of the network's antennas,
+//! the masts of its place, or its customers. A release records the numbers, so its ranges never change.
 //!
-//! Example: a district of 25 masts has 10,000 visitors a day, 2,500 customers were seen there, and u is 0.5. With the numbers
-//! 0.10 for the method, 0.3 for the border and 0.6 for chance, the terms are 0.10, 0.3 / √25 = 0.06 and
+//! Example: a district of 25 masts has 10,000 visitors a day, 2,500 customers were seen there, u is 0.5 and the blur 1.5.
+//! With the numbers 0.10 for the method, 0.2 for the border and 0.6 for chance, the terms are 0.10, 0.2 × 1.5 / √25 = 0.06 and
 //! 0.6 × 0.5 × √(100 / 2,500) = 0.06. Together they are 0.13, so without noise the 95 % range is 7,700 to 12,900.
 //! Manual: docs/method.md.
 
@@ -33,8 +33,10 @@ pub const NOISE_MAX: [f64; 2] = [0.22, 0.16];
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Term {
-    /// People present are all somewhere, but some are placed across a border. Its size is 1.
+    /// People present are all somewhere, but some are in the wrong place. Its size is 1.
     Present,
+    /// More of them are placed across the border of a small place: blur / √masts.
+    PresentBorder,
     /// By day, the silent ones among them may be anywhere: u.
     PresentByDay,
     /// On one date, a silent worker or visitor is counted as a resident: u.
@@ -45,9 +47,9 @@ pub enum Term {
     PeopleSeen,
     /// A workplace rests on a few long stays, whose lengths are imputed: u.
     Workplace,
-    /// Masts serve across a place's border: 1 / √masts.
+    /// Masts serve across a place's border: blur / √masts.
     Border,
-    /// A zone is drawn around a busy place, which loses more across its border than it gains: 1 / √masts.
+    /// A zone is drawn around a busy place, which loses more across its border than it gains: blur / √masts.
     Zone,
     /// Silences move people between bands of length, frequency, distance or purpose: u.
     Band,
@@ -84,8 +86,9 @@ impl Part {
 
 impl Term {
     /// In the order of [`ErrorModel`]'s numbers.
-    pub const ALL: [Self; 13] = [
+    pub const ALL: [Self; 14] = [
         Self::Present,
+        Self::PresentBorder,
         Self::PresentByDay,
         Self::ResidentsOfDate,
         Self::Method,
@@ -108,7 +111,7 @@ impl Term {
             | Self::Method
             | Self::PeopleSeen
             | Self::Workplace => &[Part::Method, Part::Place],
-            Self::Border | Self::Zone => &[Part::Place],
+            Self::PresentBorder | Self::Border | Self::Zone => &[Part::Place],
             Self::Band | Self::Hour | Self::QuietHour => &[Part::Band, Part::Cell],
             Self::PresentByDay | Self::Pair => &[Part::Cell],
             Self::Chance => &[Part::Cell, Part::Date],
@@ -137,7 +140,7 @@ impl From<ErrorModel> for BTreeMap<Term, f64> {
 impl ErrorModel {
     /// That of new releases, as `cargo xtask estimates fit` prints it.
     pub const BUILT_IN: Self =
-        Self([0.03, 0.08, 0.33, 0.10, 0.14, 0.37, 0.24, 0.51, 0.49, 0.30, 0.52, 0.42, 0.74]);
+        Self([0.03, 0.09, 0.06, 0.32, 0.09, 0.08, 0.42, 0.21, 0.24, 0.51, 0.27, 0.49, 0.44, 0.73]);
 
     /// The same with so many times the errors that independent counts can measure. They say nothing of bands and hours.
     #[must_use]

@@ -21,6 +21,7 @@ use crate::uncertainty::ErrorModel;
 /// The version of the estimator's corrections that new releases and answers record.
 pub const CORRECTIONS_VERSION: u32 = 3;
 
+const BLUR: &str = "blur";
 const CORRECTIONS: &str = "corrections";
 const ERROR_MODEL: &str = "error_model";
 const LEARNED: &str = "learned_of_network";
@@ -48,6 +49,8 @@ pub struct ReleaseFacts<'release> {
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub enum Fact<'value> {
+    /// See [`ReleaseFacts::blur`].
+    Blur(f64),
     /// See [`ReleaseFacts::corrections`].
     Corrections(u32),
     /// See [`ReleaseFacts::days_seen`].
@@ -138,6 +141,12 @@ impl<'release> ReleaseFacts<'release> {
         self.text(LEARNED)
     }
 
+    /// How far a resting phone's antennas were spread, where one is a phone that always keeps the same; none for the prior.
+    #[must_use]
+    pub fn blur(self) -> Option<f64> {
+        self.text(BLUR)?.parse().ok()
+    }
+
     /// How often the operator had changed the sensitive places or sites by then.
     #[must_use]
     pub fn markings(self) -> u32 {
@@ -209,6 +218,7 @@ impl<'release> ReleaseFacts<'release> {
 /// A round's cost stays among the digests, so that a member's part of a round never passes for the answer to a plan.
 fn is_fact(key: &str) -> bool {
     let keys = [
+        BLUR,
         CORRECTIONS,
         ERROR_MODEL,
         LEARNED,
@@ -240,6 +250,7 @@ impl Manifest {
     pub fn record(&mut self, fact: Fact<'_>) {
         let entries = &mut self.codes_hash;
         match fact {
+            Fact::Blur(blur) => put(entries, BLUR, &format!("{blur:.2}")),
             Fact::Corrections(version) => put(entries, CORRECTIONS, &version),
             Fact::DaysSeen(date, DaysSeen { people, weights }) => {
                 let weights = weights.map_or_default(|days| format!(" {days}"));

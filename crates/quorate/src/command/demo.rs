@@ -29,6 +29,9 @@ pub struct Demo {
     /// Release the three products of `init --fixed-prices`, instead of all.
     #[arg(long)]
     pub fixed_prices: bool,
+    /// Simulate the West End of London instead, whose districts are smaller than the reach of an antenna.
+    #[arg(long, hide = true)]
+    pub west_end: bool,
     /// Port of the portal on loopback; by default, any free port.
     #[arg(long, default_value_t = 0, value_name = "PORT")]
     pub port: u16,
@@ -39,9 +42,17 @@ pub struct Demo {
 
 impl Demo {
     pub fn run(self, output: &Output) -> Result<()> {
-        let Self { dir, subscribers, days, months, seed, fixed_prices, port, no_serve } = self;
-        let shown =
-            demo::prepare(&demo::Settings { dir, subscribers, days, months, seed, fixed_prices })?;
+        let Self { dir, subscribers, days, months, seed, fixed_prices, west_end, port, no_serve } =
+            self;
+        let shown = demo::prepare(&demo::Settings {
+            dir,
+            subscribers,
+            days,
+            months,
+            seed,
+            fixed_prices,
+            west_end,
+        })?;
         output.result(&shown.summary, || shown.summary.to_text(&shown.page))?;
         if no_serve { Ok(()) } else { demo::serve(shown, port, output) }
     }

@@ -17,6 +17,7 @@ pub struct Settings {
     pub months: Option<u8>,
     pub seed: Option<u64>,
     pub fixed_prices: bool,
+    pub west_end: bool,
 }
 
 /// What a demo folder was made with.
@@ -41,6 +42,8 @@ pub enum Market {
     Stevenage,
     /// Two in five people of one town, on days that run from September into October.
     Luton,
+    /// Any number of them, from the west of London outwards.
+    WestEnd,
 }
 
 const fn one() -> u8 {
@@ -65,7 +68,7 @@ pub fn claim(demo: &Settings) -> Result<Size> {
         days: demo.days.unwrap_or(rest.days),
         months: demo.months.unwrap_or(rest.months),
         seed: demo.seed.unwrap_or(rest.seed),
-        market: rest.market,
+        market: if demo.west_end { Market::WestEnd } else { rest.market },
     };
     if let Ok(text) = fs::read_to_string(&path) {
         return serde_json::from_str(&text).ok().filter(|it| asked(*it) == *it).ok_or_else(|| {

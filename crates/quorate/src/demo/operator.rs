@@ -129,6 +129,7 @@ fn world(
     let (area, events_per_day) = match market {
         Market::Luton => ("LU", TOWN_EVENTS),
         Market::Stevenage => ("SG", World::default().events_per_day),
+        Market::WestEnd => ("W", World::default().events_per_day),
     };
     let (first_day, origin) = (Date::constant(2026, month, 1), area.to_owned());
     // Only in a varied world does anybody go abroad, which the catalogue counts.

@@ -13,16 +13,8 @@ use crate::network::ranks::RANK_CLASSES;
 use crate::numbers::float;
 use crate::parameters::STEP_MINUTES;
 
-/// The ranks; for each class of gaps, the pairs of sightings with the same antenna and with another; and the distance.
-pub const OVERLAP_COORDINATES: usize = BLUR + 1;
-const BLUR: usize = RANK_CLASSES + 2 * GAP_CLASSES;
-
-/// What the ranks and the pairs of sightings of one person add up to.
-const OVERLAP_PARTS: [f32; 2] = [0.9, 0.43];
-
-/// The unit of the distance between two nights' antennas. No distance counts for more, so that the countryside does not
-/// outweigh the towns.
-const BLUR_UNIT_M: f32 = 2_000.0;
+/// The ranks, and for each class of gaps the pairs of sightings with the same antenna and with another.
+pub const OVERLAP_COORDINATES: usize = RANK_CLASSES + 2 * GAP_CLASSES;
 
 /// The classes of use, and the hours in which the phone is used.
 pub const USE_COORDINATES: usize = USE_CLASSES + 24;
@@ -40,7 +32,6 @@ pub fn overlap(sightings: &[Sighting], network: &Network, calendar: &Calendar) -
     };
     let at_night: Vec<&Sighting> = sightings.iter().filter(is_at_night).collect();
     let mut last_night: Option<u32> = None;
-    let mut distances = 0.0;
     for night in at_night.chunk_by(|one, next| calendar.day(one.first) == calendar.day(next.first))
     {
         for pair in night.windows(2) {
@@ -59,31 +50,21 @@ pub fn overlap(sightings: &[Sighting], network: &Network, calendar: &Calendar) -
             && let Some(class) = network.rank_class(last, next)
         {
             ranks[class] += 1.0;
-            let metres = network.antenna(last).squared_distance(network.antenna(next)).sqrt();
-            distances += (metres / BLUR_UNIT_M).min(1.0);
         }
         last_night = antenna;
     }
     // Shares, and not a unit norm: that would give more weight to the phones with many antennas.
     let mut vector = Vector::new();
-    let parts = [(0, &ranks[..]), (RANK_CLASSES, &repeats[..])];
-    for ((first, counts), weight) in parts.into_iter().zip(OVERLAP_PARTS) {
+    for (first, counts, weight) in [(0, &ranks[..], 0.9), (RANK_CLASSES, &repeats[..], 0.43)] {
         let sum: f32 = counts.iter().sum();
         let filled = (first..).zip(counts).filter(|(_, count)| **count > 0.0);
         vector.extend(filled.map(|(coordinate, count)| (coordinate, weight * count / sum)));
-    }
-    if distances > 0.0 {
-        vector.push((BLUR, OVERLAP_PARTS[0] * distances / ranks.iter().sum::<f32>()));
     }
     vector
 }
 
 pub fn learn_overlap(learned: &mut Learned, sum: &NoisySum) {
-    let (ranks, repeats) = sum.values[..BLUR].split_at(RANK_CLASSES);
-    let people: f32 = ranks.iter().map(|count| histogram::denoised(*count, sum.sigma)).sum();
-    let prior = histogram::prior_strength(RANK_CLASSES, sum.sigma);
-    learned.blur_m =
-        (BLUR_UNIT_M * sum.values[BLUR].max(0.0) + prior * learned.blur_m) / (people + prior);
+    let (ranks, repeats) = sum.values.split_at(RANK_CLASSES);
     learned.overlap = histogram::shares(ranks, sum.sigma, learned.overlap);
     // Without inertia, a phone would change its antenna as often within a night as between two.
     let changes_anyway = 1.0 - learned.overlap[0];

@@ -62,7 +62,7 @@ struct Stop {
 
 pub struct Town {
     seed: u64,
-    pub spacing_m: f32,
+    spacing_m: f32,
     network: Arc<Network>,
     calendar: Arc<Calendar>,
     lives: Vec<Vec<Stop>>,

@@ -321,9 +321,9 @@ impl Executor<'_> {
         if corrected_by == Some(CORRECTIONS_VERSION) {
             manifest.record(Fact::ErrorModel(&ErrorModel::BUILT_IN));
             manifest.record(Fact::MastsOfPlaces(&self.masts.places));
-        }
-        if corrected_by >= Some(FIRST_CORRECTIONS_WITH_ZONES) {
             manifest.record(Fact::MastsOfZones(&self.masts.zones));
+        } else if corrected_by >= Some(FIRST_CORRECTIONS_WITH_ZONES) {
+            manifest.record(Fact::MastsOfZones(&self.masts.zones_however_dense));
         }
     }
 

@@ -3,6 +3,7 @@
 use std::sync::{Arc, LazyLock};
 
 use planning::plan::PrivatePlan;
+use publication::facts::Fact;
 use publication::{Manifest, View};
 use serde::{Deserialize, Serialize};
 use stays::Learned;
@@ -51,7 +52,8 @@ impl Stage {
         if self.learned != Self::default().learned
             && let Ok(text) = serde_json::to_string(&self.learned)
         {
-            manifest.record(publication::facts::Fact::LearnedOfNetwork(&text));
+            manifest.record(Fact::LearnedOfNetwork(&text));
+            manifest.record(Fact::Blur(self.learned.blur().into()));
         }
     }
 

@@ -15,6 +15,9 @@ use reference::Level;
 /// The share of unseen trips that ranges assume until it is measured: that of sparse call records.
 const UNSEEN_UNKNOWN: f64 = 0.6;
 
+/// The blur that ranges assume until it is measured: that of the model's prior.
+const BLUR_UNKNOWN: f64 = 1.4;
+
 /// No world of the fit has a greater share of unseen trips.
 const UNSEEN_MAX: f64 = 0.8;
 
@@ -38,6 +41,7 @@ pub struct ReleaseErrors {
     /// Whether a question's conditions choose people by where they were, although its labels may name no place.
     has_conditions_on_places: bool,
     web_deviation: f64,
+    blur: f64,
     places: &'static MastCounts,
     zones: &'static MastCounts,
 }
@@ -84,6 +88,7 @@ pub struct Traits {
     pub masts: Option<f64>,
     /// That of telling use from other traffic, for a figure of places and sites.
     pub(super) web_deviation: f64,
+    blur: f64,
     unseen: f64,
     customers: f64,
     hour: Option<u8>,
@@ -182,6 +187,7 @@ impl ReleaseErrors {
             unmeasured: if is_measured { 0.0 } else { most.ln() },
             masts: self.masts(&labels),
             web_deviation: self.web_deviation,
+            blur: self.blur,
             unseen,
             customers: customers.max(1.0),
             hour: labels.hour(),
@@ -286,10 +292,11 @@ impl Traits {
     #[must_use]
     pub fn size(&self, term: Term) -> f64 {
         let is_present = self.family == Family::Present;
-        let border = self.masts.map_or(0.0, |masts| masts.max(1.0).sqrt().recip());
+        let border = self.masts.map_or(0.0, |masts| self.blur / masts.max(1.0).sqrt());
         let quietness = self.hour.and_then(|hour| QUIETNESS.get(usize::from(hour)).copied());
         let (applies, size) = match term {
             Term::Present => (is_present, 1.0),
+            Term::PresentBorder => (is_present, border),
             Term::PresentByDay => {
                 (is_present && self.hour.is_none_or(|hour| DAYTIME.contains(&hour)), self.unseen)
             }

@@ -1,5 +1,6 @@
 //! How many masts serve each own zone, district and authority of a release, each by its share there. The fewer they are,
-//! the more of the place's people are counted beyond its border. The numbers follow from the public list of masts.
+//! the more of the place's people are counted beyond its border. The numbers follow from the public list of masts and
+//! the geography. From method 5 on, masts that stand closer than they reach count for less.
 
 use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};

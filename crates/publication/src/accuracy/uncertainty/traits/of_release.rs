@@ -1,6 +1,6 @@
 //! What a release recorded of its errors.
 
-use super::ReleaseErrors;
+use super::{BLUR_UNKNOWN, ReleaseErrors};
 use crate::accuracy::range::WebError;
 use crate::dimension::Dimension;
 use crate::records::manifest::Manifest;
@@ -23,6 +23,7 @@ impl ReleaseErrors {
                     || keys.any(|key| !key.partitions_people() && key != Dimension::Day)
             }),
             web_deviation: (-(1.0 - web.below).ln()).max(web.above.ln_1p()) / Z95,
+            blur: facts.blur().unwrap_or(BLUR_UNKNOWN),
             places: facts.masts_of_places(),
             zones: facts.masts_of_zones(),
         })
