@@ -54,7 +54,8 @@ struct Evidence {
 
 pub(crate) fn scores(worlds: &[&World]) -> Result<MeasureScores> {
     let mut scores = MeasureScores::new();
-    for measure in measure::ALL {
+    // A column of tourism holds both overnight journeys and days out, and a figure here is a whole column.
+    for measure in measure::ALL.iter().filter(|measure| !measure.products().contains(&"tourism")) {
         let mut evidence = Evidence::default();
         for world in worlds {
             match measure.quotient() {
