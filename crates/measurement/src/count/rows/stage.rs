@@ -100,7 +100,7 @@ mod tests {
         let mut keys: Vec<&str> =
             found.split_whitespace().filter(|key| key.contains('[')).collect();
         keys.sort_unstable();
-        let lists = "inertia[3] lengths[12[14]] outings_by_hour[24] overlap[10] phone_use[14] use_by_hour[24]";
+        let lists = "inertia[3] lengths[12[14]] outings_by_hour[24] overlap[14] phone_use[14] use_by_hour[24]";
         let (method, all_keys) =
             (publication::Inference::METHOD.get(), found.split_whitespace().count());
         assert_eq!((method, all_keys, keys.join(" ").as_str()), (5, 16, lists), "raise the method");
