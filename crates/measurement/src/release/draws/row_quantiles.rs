@@ -1,20 +1,23 @@
 //! Quantiles of the lengths of rows: each published cell's rows are drawn by bins of length, as clipped sums.
 //!
-//! Of 300 trips of up to 30 minutes, 400 of 35 to 45 and 300 longer ones, the median is the 200th of the second bin: 40
+//! Of 300 stays of up to 30 minutes, 400 of 35 to 45 and 300 longer ones, the median is the 200th of the second bin: 40
 //! minutes. Its interval has all bins that the noise and the clipping leave possible. The bins are discarded here.
 //! Proof: ../../release.md, privacy clipped_sum.md. Source: privacy model §3 (quantiles).
 
 use error::{Code, Error, Result};
 use planning::plan::{Marginal, PrivatePlan, Quantiles};
 use privacy::{ClippedSum, Entropy, Percent, QuantileBins};
+use publication::View;
 use support::float;
 
 use super::sums::{Gates, not_drawn};
 use crate::count::Bounded;
 use crate::release::no_randomness;
 
-/// Stays and trips last a multiple of this many minutes.
-const STEP_OF_STAYS: u64 = 5;
+/// The minutes between two possible lengths of a view's rows. A stay fills whole steps, but a trip's time follows from its way.
+fn step_of(view: View) -> u64 {
+    if matches!(view, View::Stay | View::ZonePresence) { stays::STEP_MINUTES.into() } else { 1 }
+}
 
 /// The quantiles of one table, with all that they are drawn from.
 pub(in crate::release) struct RowQuantiles<'all> {
@@ -50,11 +53,7 @@ impl RowQuantiles<'_> {
         let bound = bound.map_err(no_randomness)?;
         let histogram = Histogram {
             edges,
-            step: if plan.view.is_of_stays() && !plan.view.is_crossed() {
-                STEP_OF_STAYS
-            } else {
-                1
-            },
+            step: step_of(plan.view),
             sigma: noise_factor
                 * mechanism.sigma(bound.class).map_err(|it| not_drawn(it.into()))?,
             clipped: bound.taken_at_most(),
@@ -111,5 +110,21 @@ impl Histogram {
     fn lengths(&self, bin: usize) -> Vec<u64> {
         let first = bin.checked_sub(1).map_or(1, |before| self.edges[before] + 1);
         (first..self.edges[bin]).filter(|it| it % self.step == 0).chain([self.edges[bin]]).collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_interval_holds_every_length_that_its_bin_may_have() {
+        let interval = |view| {
+            let histogram =
+                Histogram { edges: &[30, 40, 60], step: step_of(view), sigma: 1.0, clipped: 0.0 };
+            let median = histogram.quantile(&[0.0, 1_000.0, 0.0], Percent::HALF);
+            (median.low, median.high)
+        };
+        assert_eq!([View::Trip, View::Stay].map(interval), [(31, 40), (35, 40)]);
     }
 }
