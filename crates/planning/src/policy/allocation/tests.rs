@@ -132,7 +132,7 @@ fn no_table_is_measured_for_two_products_whatever_the_size() {
 fn a_product_that_matters_more_gets_more_and_so_do_all_when_one_is_idle() {
     let facts = of_size(5_000_000);
     let usual = catalogue(&[]).1.unwrap();
-    let weighed = catalogue(&[("trips = 0.8", "trips = 8")]).1.unwrap();
+    let weighed = catalogue(&[("[importance]", "[importance]\ntrips = 10")]).1.unwrap();
     let idle =
         usual.allocated(october(), &Facts { idle: ["presence"].into(), ..of_size(5_000_000) });
     let [usual, weighed] = [usual, weighed].map(|it| it.allocated(october(), &facts));
@@ -141,7 +141,8 @@ fn a_product_that_matters_more_gets_more_and_so_do_all_when_one_is_idle() {
     let without = |it: &Policy| it.cost_of(10).saturating_sub(cost(it, "presence")).rho;
     assert!(without(&idle) > without(&usual));
     for wrong in ["trips = 0", "trips = nan", "trips = 101", "trip = 2"] {
-        assert!(catalogue(&[("trips = 0.8", wrong)]).1.is_err(), "{wrong}");
+        let listed = format!("[importance]\n{wrong}");
+        assert!(catalogue(&[("[importance]", &listed)]).1.is_err(), "{wrong}");
     }
 }
 
