@@ -42,10 +42,11 @@ pub fn purposes(page_request: &PageRequest) -> Vec<String> {
 /// The editor; a statement in the address is filled in and never run. It offers estimates, and not measurements.
 pub async fn show(Extension(page_request): RequestExtension) -> Answer {
     let mut values = editor(&page_request).await?;
+    // Somebody who may not read releases yet still gets the form, which says why.
     let has_census = page_request
         .portal
         .service
-        .reading(&asker(&page_request)?, |session, _| has_census(session))
+        .reading(&asker(&page_request)?, |session, _| Ok(has_census(session).unwrap_or(false)))
         .await?;
     values["options"] = json!({ "weighted": has_census, "ranges": true });
     Ok(Page::new("console.html", values))

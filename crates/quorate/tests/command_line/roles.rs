@@ -82,6 +82,15 @@ fn play(first: &World, rounds: &[Round], seen: &mut BTreeSet<(Path, bool)>) {
     }
 }
 
+/// Sizes of code lists and thresholds, which may lie near the number of people by chance.
+static PUBLIC_NUMBERS: std::sync::LazyLock<BTreeSet<usize>> =
+    std::sync::LazyLock::new(|| numbers_in(&scene::policy_without_people()).collect());
+
+fn numbers_in(text: &str) -> impl Iterator<Item = usize> {
+    let words = text.split(|it: char| !it.is_alphanumeric() && !",.-_+/=".contains(it));
+    words.filter_map(|it| it.replace(',', "").trim_end_matches('.').parse().ok())
+}
+
 fn attempt(scene: &mut Scene, model: &Model, (user, path): (User, Path)) {
     let (entries, may) = (scene.records().len(), model.may(user, path.need));
     let Some(reply) = scene.take(user, path.route) else { return };
@@ -93,9 +102,7 @@ fn attempt(scene: &mut Scene, model: &Model, (user, path): (User, Path)) {
     let may_count =
         may && matches!(path.need, Need::Health | Need::Held | Need::Question | Need::Constant);
     if !may_count && !model.may(user, Need::Table) {
-        let words = reply.text.split(|it: char| !it.is_alphanumeric() && !",.-_+/=".contains(it));
-        let mut numbers =
-            words.filter_map(|it| it.replace(',', "").trim_end_matches('.').parse::<usize>().ok());
+        let mut numbers = numbers_in(&reply.text).filter(|number| !PUBLIC_NUMBERS.contains(number));
         assert_eq!(numbers.find(|it| it.abs_diff(PEOPLE) < 250), None, "{case}");
     }
     // Only staff learn of other partners, and why something was frozen.

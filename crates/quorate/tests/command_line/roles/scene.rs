@@ -47,13 +47,25 @@ impl Reply {
     }
 }
 
-/// The data folder with which every case starts, as [`super::model::Model::default`] describes it.
-pub fn first() -> World {
+/// The explanation of the policy before anybody is loaded.
+pub fn policy_without_people() -> String {
+    let reply = command(&unloaded(), &["policy", "explain"], "");
+    assert!(reply.is_given, "{}", reply.text);
+    reply.text
+}
+
+fn unloaded() -> World {
     let world = World::new();
     world.json(&["init", "data", "--fixed-prices"]);
     world.edit("data/quorate.toml", "numbers = { country = \"GB\" }", "keys_dir = \"../keys\"");
     world.edit("data/policy/policy.toml", "coverage = []", "coverage = [\"HS\"]");
     world.edit("data/policy/policy.toml", "approval = \"none\"", "approval = \"officers\"");
+    world
+}
+
+/// The data folder with which every case starts, as [`super::model::Model::default`] describes it.
+pub fn first() -> World {
+    let world = unloaded();
     let mut customers = "subscriber_id,account_id,gender,birth_year,postcode,start_date,end_date,user_is_holder,opt_out,\
                          consent_vas,sim_role\n"
         .to_owned();
