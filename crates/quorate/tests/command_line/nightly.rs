@@ -239,11 +239,12 @@ impl World {
                 .map(|it| it.unwrap().file_name().into_string().unwrap());
             all.collect::<std::collections::BTreeSet<_>>()
         };
-        let batches: Vec<_> =
-            vault.manifest().periods.values().flat_map(|it| &it.batches).collect();
-        assert!(
-            batches.iter().all(|it| names("data/reports").contains(&format!("ingest-{it}.html")))
-        );
+        // Objections join a month as a batch without a report, whose name is 32 random digits.
+        let batches = vault.manifest().periods.values().flat_map(|it| &it.batches);
+        let batches: Vec<_> = batches.filter(|name| name.len() != 32).collect();
+        let reports = names("data/reports");
+        let has_report = |batch: &&String| reports.contains(&format!("ingest-{batch}.html"));
+        assert!(batches.iter().all(has_report), "{batches:?} have {reports:?}");
         // Beside what the manifest names there are only derived tables, whose names begin with the month's one state.
         let (derived, stored): (Vec<_>, Vec<_>) = super::contents(&instance.vault_dir())
             .into_iter()
