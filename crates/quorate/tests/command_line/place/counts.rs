@@ -24,7 +24,7 @@ fn released() -> World {
 }
 
 /// So many counters, each of which covers half of LS1 and counts two entries for a visitor.
-fn load_doors(world: &World, doors: usize, entries: u32) -> serde_json::Value {
+fn load_doors(world: &World, doors: usize, entries: i64) -> serde_json::Value {
     let mut table = "Name;What;Place;Period;Count;entries_per_visitor;share\n".to_owned();
     for door in 0..doors {
         writeln!(table, "Door {door};entries;LS1;2026-03-07;{entries};2;0,5").unwrap();
@@ -46,13 +46,15 @@ fn ten_counts_that_disagree_widen_the_ranges_and_nine_change_nothing() {
     let first = load_doors(&world, 9, 600)["comparisons"][0].take();
     assert!(first["counted"] == 600.0 && (300..700).contains(&value), "{first}");
     assert_eq!(first["estimate"]["value"].to_string().trim_end_matches(".0"), value.to_string());
-    load_doors(&world, 9, 2_400);
+    // The range's width follows the calibration, which is mostly noise with so few people.
+    let beyond_range = 2 * high;
+    load_doors(&world, 9, beyond_range);
     assert_eq!(figure(), [value, low, high]);
 
     // These replace the nine.
-    assert_eq!(load_doors(&world, 10, 2_400)["comparisons"].as_array().unwrap().len(), 10);
+    assert_eq!(load_doors(&world, 10, beyond_range)["comparisons"].as_array().unwrap().len(), 10);
     let [calibrated, _, higher] = figure();
-    assert!(calibrated == value && high < 2_400 && higher > 2_400, "{high} {higher}");
+    assert!(calibrated == value && higher > beyond_range, "{high} {higher}");
 
     // A file with one bad line changes nothing.
     let table = "name,what,place,period,count\nMall,visitors,LS1,2026-03-07,500\nGate,entries,LS1,2026-03-07,900\n";
