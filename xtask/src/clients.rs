@@ -162,6 +162,9 @@ Beyond the [rules for questions](questions.md), these statements are refused:
 | over Flight SQL or HTTP: a statement that returns no result set, because each statement runs in a clean session | | the PostgreSQL protocol |
 | over Flight SQL: an empty array parameter without a type | | a typed array |
 
+`ORDER BY … DESC` puts NULL last, so that hidden figures never head a list. PostgreSQL's own order stays in statements about its catalog, in function bodies, in texts over 256 kB
+or with bytes that are not UTF-8, and in a mirror: write `NULLS LAST` there.
+
 The views of people do not behave like tables: a hidden group has no row, so a count that matches no one returns no row instead of 0. A statement that only asks
 for a view's columns (`WHERE false`) describes integer columns as `bigint`. A question may use `GROUP BY ALL` and `FOR UPDATE`, which PostgreSQL 15 refuses.
 
