@@ -40,7 +40,7 @@ pub struct Steps {
     /// The dearest price for narrower intervals, and that for any figure at all.
     pub least_for_accuracy: u32,
     pub least_for_a_figure: u32,
-    /// The error above which this step has gained less than half of what it should have.
+    /// The error, in people, above which this step has gained less than half of what it should have.
     pub stalls_at: f64,
     /// The ρ of its steps up to this one, and the most for all of them, in billionths.
     pub spent: u64,

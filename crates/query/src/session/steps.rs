@@ -131,7 +131,7 @@ impl QuerySession<'_> {
         let shown: f64 = errors.iter().map(|group| group.people).sum();
         // Part of an interval allows for clipping, which no price removes.
         let error = error_of_most(errors);
-        let has_stalled = error.is_some_and(|error| error > steps.stalls_at);
+        let has_stalled = error.is_some_and(|group| group.in_people() > steps.stalls_at);
         let doublings = if has_stalled { 0 } else { self.doublings(error) };
         let mut wanted = steps.halvings.saturating_sub(doublings).max(least);
         // Below the expected price, an answer suffices only if its hidden groups cannot have many of the people.
@@ -143,8 +143,8 @@ impl QuerySession<'_> {
             let Some(priced) = self.planner.priced_at(planned, None, halvings) else { continue };
             let spent = steps.spent + priced.plan.cost()?.rho.nano();
             if spent <= steps.allowance {
-                let half_gain = 2.0_f64.powf(f64::from(steps.halvings - halvings) / 4.0);
-                let stalls_at = error.map_or(f64::INFINITY, |error| error / half_gain);
+                let stalls_at =
+                    error.map_or(f64::INFINITY, |group| group.stalls_at(steps.halvings - halvings));
                 return Ok(Some((
                     Steps { halvings, pilot: None, stalls_at, spent, ..steps },
                     priced,
@@ -171,9 +171,9 @@ impl QuerySession<'_> {
     }
 
     /// How often the price must be doubled for the policy's accuracy. Each doubling divides an error by √2.
-    fn doublings(&self, error: Option<f64>) -> u32 {
-        let Some(error) = error else { return DOUBLINGS_IN_THE_DARK };
-        let excess = error / self.default_error();
+    fn doublings(&self, group: Option<GroupError>) -> u32 {
+        let Some(group) = group else { return DOUBLINGS_IN_THE_DARK };
+        let excess = group.error / self.default_error();
         if excess <= TOLERANCE {
             return 0;
         }
@@ -200,10 +200,23 @@ impl QuerySession<'_> {
 }
 
 /// A published group.
+#[derive(Clone, Copy)]
 struct GroupError {
     people: f64,
     /// Half of the widest interval of its numbers, over that number; infinite if a sum or a quantile is hidden.
     error: f64,
+}
+
+impl GroupError {
+    /// Unlike the relative error, this does not grow when noise happens to lower the group's count.
+    fn in_people(self) -> f64 {
+        self.error * self.people
+    }
+
+    /// The error in people above which so many doublings of the price have gained less than half of what they should.
+    fn stalls_at(self, doublings: u32) -> f64 {
+        self.in_people() / 2.0_f64.powf(f64::from(doublings) / 4.0)
+    }
 }
 
 fn errors(answer: &Publication, readings: &Readings) -> Vec<GroupError> {
@@ -233,13 +246,28 @@ fn hidden_at_most(answer: &Publication, readings: &Readings) -> f64 {
     float(hidden.saturating_mul(threshold.unwrap_or_default()))
 }
 
-/// The error within which most of the published people are; `None` if that is not known.
-fn error_of_most(mut groups: Vec<GroupError>) -> Option<f64> {
+/// The group within whose error most of the published people are; `None` if that is not known.
+fn error_of_most(mut groups: Vec<GroupError>) -> Option<GroupError> {
     groups.sort_by(|one, other| one.error.total_cmp(&other.error));
     let mut missing = PEOPLE_WITHIN * groups.iter().map(|group| group.people).sum::<f64>();
     let last = groups.iter().find(|group| {
         missing -= group.people;
         missing <= 0.0
     });
-    last.map(|group| group.error).filter(|error| error.is_finite())
+    last.copied().filter(|group| group.error.is_finite())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::GroupError;
+
+    #[test]
+    fn a_step_stalls_by_the_width_of_its_interval_and_not_by_its_noisy_count() {
+        let count =
+            |people: f64, half_width: f64| GroupError { people, error: half_width / people };
+        // Twice the price should give ± 405. The truth is 3,500, so both counts have the same relative error by chance.
+        let stalls_at = count(4_100.0, 573.0).stalls_at(1);
+        assert!(count(2_900.0, 405.0).in_people() < stalls_at);
+        assert!(count(4_100.0, 540.0).in_people() > stalls_at);
+    }
 }
