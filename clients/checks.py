@@ -115,7 +115,7 @@ def psql(*words, database="quorate", **more):
 def _():
     told = psql("-c", "\\l", "-c", "\\dn", "-c", "\\dt released.*", "-c", f"\\d+ {T}", "-c", "\\df", "-c", "\\du",
                 "-c", "\\d", "-c", "\\dv", "-c", "\\di", "-c", "\\ds", "-c", "\\dp released.*", "-c", "\\dT", "-c", "\\conninfo")
-    assert "distinct customers, with noise" in told and "protected" in told, told
+    assert "distinct customers who were seen, with noise" in told and "protected" in told, told
     return run(["psql", "--version"]).strip()
 
 
@@ -838,8 +838,8 @@ def _():
          made / "data.xlsx"])
     pages = run(["pdftotext", "-layout", made / "data.pdf", "-"]).split("\f")[:-1]
     tables = [it for it in pages if "Day type" in it and "Average day" in it]
-    # Each page of a table has the header, and no row is cut.
-    assert len(tables) > 3 and len(tables) >= len(pages) - 3, [it[:200] for it in pages[:4]]
+    # After the cover and the notes, each page has the table's header, and no row is cut.
+    assert len(tables) > 3 and pages[-len(tables):] == tables, [it[:200] for it in pages if it not in tables]
     assert all("Status" in it for it in tables)
     return f"{len(pages)} pages"
 

@@ -328,7 +328,8 @@ impl Statements {
                 "area",
                 "level",
                 "status",
-                "period",
+                // The column itself compares as a date, which dates.rs tests.
+                "period::text",
                 "'a'",
                 "'dis'",
                 "''",
