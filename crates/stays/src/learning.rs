@@ -9,6 +9,7 @@
 mod histogram;
 mod lengths;
 mod radio;
+mod smoothing;
 mod stopping;
 mod thinning;
 mod travel;

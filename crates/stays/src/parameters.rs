@@ -188,3 +188,5 @@ pub const PRIOR_UNSEEN_SCALE: UnseenScale =
 pub const PRIOR_UNSEEN_SCALE_SPREAD: [f32; 2] = [0.15, 0.12];
 /// The standard deviations of noise that a prior counts as in a histogram.
 pub const PRIOR_SIGMAS: f32 = 4.0;
+/// How differently two neighbouring classes of a histogram deviate from its prior, as the mean logarithm of a factor.
+pub const PRIOR_LEVEL_STEP: f32 = 0.5;

@@ -140,7 +140,7 @@ impl From<ErrorModel> for BTreeMap<Term, f64> {
 impl ErrorModel {
     /// That of new releases, as `cargo xtask estimates fit` prints it.
     pub const BUILT_IN: Self =
-        Self([0.03, 0.09, 0.06, 0.32, 0.09, 0.08, 0.42, 0.21, 0.24, 0.51, 0.27, 0.49, 0.44, 0.73]);
+        Self([0.03, 0.07, 0.06, 0.35, 0.06, 0.15, 0.31, 0.2, 0.26, 0.53, 0.24, 0.58, 0.4, 0.92]);
 
     /// The same with so many times the errors that independent counts can measure. They say nothing of bands and hours.
     #[must_use]

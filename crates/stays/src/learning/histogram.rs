@@ -1,7 +1,7 @@
 //! Histograms as parts of a person's vector, and as noisy sums.
 
 use super::Vector;
-use crate::learned::normalised;
+use super::smoothing::shares;
 use crate::numbers::float;
 use crate::parameters::{PACE_MIN, PRIOR_SIGMAS};
 
@@ -30,12 +30,6 @@ pub fn denoised(count: f32, sigma: f32) -> f32 {
 /// The counts that the prior of a histogram with so many classes stands for.
 pub fn prior_strength(classes: usize, sigma: f32) -> f32 {
     PRIOR_PEOPLE + PRIOR_SIGMAS * sigma * (float(classes) / 16.0).sqrt()
-}
-
-/// The shares of a noisy histogram, drawn towards a prior as far as the noise outweighs it.
-pub fn shares<const N: usize>(noisy: &[f32], sigma: f32, prior: [f32; N]) -> [f32; N] {
-    let (prior, strength) = (normalised(prior), prior_strength(N, sigma));
-    normalised(std::array::from_fn(|class| denoised(noisy[class], sigma) + strength * prior[class]))
 }
 
 /// The pace in each hour as a share of the busiest, from a noisy histogram of hours.

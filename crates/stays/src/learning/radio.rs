@@ -3,8 +3,7 @@
 //! From 00:00 to 06:00 nearly every phone rests, and at the same place as on other nights. So the antennas of two nights
 //! show how often one place is served by different ones, and those within a night how long a phone keeps its antenna.
 
-use super::histogram;
-use super::{NoisySum, Vector};
+use super::{NoisySum, Vector, histogram, smoothing};
 use crate::calendar::Calendar;
 use crate::learned::{GAP_CLASSES, Learned, USE_CLASSES, gap_class, use_class};
 use crate::model::Sighting;
@@ -65,7 +64,7 @@ pub fn overlap(sightings: &[Sighting], network: &Network, calendar: &Calendar) -
 
 pub fn learn_overlap(learned: &mut Learned, sum: &NoisySum) {
     let (ranks, repeats) = sum.values.split_at(RANK_CLASSES);
-    learned.overlap = histogram::shares(ranks, sum.sigma, learned.overlap);
+    learned.overlap = smoothing::shares(ranks, sum.sigma, learned.overlap);
     // Without inertia, a phone would change its antenna as often within a night as between two.
     let changes_anyway = 1.0 - learned.overlap[0];
     for (inertia, pairs) in learned.inertia.iter_mut().zip(repeats.chunks(2)) {
@@ -108,6 +107,6 @@ pub fn phone_use(sightings: &[Sighting], calendar: &Calendar) -> Vector {
 
 pub fn learn_phone_use(learned: &mut Learned, sum: &NoisySum) {
     let (classes, hours) = sum.values.split_at(USE_CLASSES);
-    learned.phone_use = histogram::shares(classes, sum.sigma, learned.phone_use);
+    learned.phone_use = smoothing::shares(classes, sum.sigma, learned.phone_use);
     learned.use_by_hour = histogram::pace(hours, sum.sigma, learned.use_by_hour);
 }

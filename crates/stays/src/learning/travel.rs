@@ -1,6 +1,7 @@
 //! How fast people travel, at which hours they go out, and how many of their trips are not seen.
 
 use super::histogram::{self, STATED_FROM_SIGMAS};
+use super::smoothing;
 use super::{NoisySum, Vector};
 use crate::calendar::step_of;
 use crate::kind::Kind;
@@ -77,11 +78,12 @@ pub fn vector(month: &Month, context: &Context) -> Vector {
 pub fn learn(learned: &mut Learned, sum: &NoisySum) {
     let (slowness, rest) = sum.values.split_at(SLOWNESS_CLASSES);
     let (hours, trips) = rest.split_at(24);
-    let prior = [0.0, 0.0, 0.0, 1.0, 1.0, 0.0, 0.0, 0.0];
-    let median = quantile(&histogram::shares(slowness, sum.sigma, prior), 0.5);
+    // Any shape will do whose median is in the middle.
+    let prior = [1.0, 2.0, 4.0, 8.0, 8.0, 4.0, 2.0, 1.0];
+    let median = quantile(&smoothing::shares(slowness, sum.sigma, prior), 0.5);
     learned.slowness = PRIOR_SLOWNESS * ((median - float(SLOWNESS_CLASSES) / 2.0) / 2.0).exp2();
     learned.outings_by_hour = histogram::pace(hours, sum.sigma, learned.outings_by_hour);
-    let [roots, passes] = histogram::shares(&trips[2..], sum.sigma, [learned.root_of_spacing, 1.0]);
+    let [roots, passes] = smoothing::shares(&trips[2..], sum.sigma, [learned.root_of_spacing, 1.0]);
     learned.root_of_spacing = roots / passes;
     let (seen, unseen) = (trips[0], trips[1].max(0.0));
     learned.unseen_trips =
