@@ -124,7 +124,9 @@ export const questions = {
     await demo.check("visitors");
     
     await choose(page, "Week from", "2026-09-28");
-    assert.match(await tile(page, "the week before").innerText(), /No clear change/);
+    // Nothing changed in truth, but one range in twenty excludes that.
+    const { lo, hi } = await figure(tile(page, "the week before"));
+    holds({ value: (lo + hi) / 2, lo, hi }, 0);
     return `${found}; % more than last year ${yearly}; the week before ${holds(await headline(), ...await trueVisits(demo, "2026-09-28"))}`;
   },
 
@@ -133,7 +135,9 @@ export const questions = {
     const page = await openPlace(demo), hours = trueHours(demo, PLACE, "weekday");
     const days = rowsOf((await download(page, /Download the table.*How did the week go/)).buffer).sort((one, other) => other.people - one.people);
     assert.deepEqual([days[0].week, days[0].weekday], ["2026-10-05", "3"]);
-    const evening = demo.holds(await demo.figure(cell(page, "spans", "Weekday, 18:00")), sum(hours.filter(it => it.labels.hour >= 18 || it.labels.hour < 6)));
+    const span = cell(page, "spans", "Weekday, 18:00");
+    if (!await span.count()) return { found: "Wednesday", lacks: "the evening, whose hours are hidden" };
+    const evening = demo.holds(await demo.figure(span), sum(hours.filter(it => it.labels.hour >= 18 || it.labels.hour < 6)));
     // Where the hours cannot be told apart, the page names the span in which the peak lies, or none if that is most of the day.
     if (!await page.locator("#footfall_hours .said").count()) return { found: `Wednesday; evening hours ${evening}`, lacks: "the busiest hour" };
     const [, first, last = first] = (await page.locator("#footfall_hours .said").innerText()).match(/Weekdays peak (?:around|between) (\d+):00(?: and (\d+):00)?/);
@@ -214,7 +218,13 @@ export const questions = {
     for (const name of ["A: Wednesday", "B: Tuesday", "B: Thursday", "A: 16:00–20:00"]) await page.getByLabel(name).check();
     await press(page, /^Compare$/);
     await demo.check("difference");
-    const on = day_of_week => sum(demo.truth("footfall_week", "district_day_of_week_daypart", "average_day", { present_in: PLACE, day_of_week, daypart: "16-20" }));
+    // Where most of a week's visitors are hidden, the page shows the people present.
+    const isOfPresent = new URL(page.url()).searchParams.get("measure") === "present", afternoon = { present_in: PLACE, daypart: "16-20" };
+    const on = day_of_week => {
+      if (!isOfPresent) return sum(demo.truth("footfall_week", "district_day_of_week_daypart", "average_day", { ...afternoon, day_of_week }));
+      const dates = demo.truth("daily_presence", "district_day_daypart", "people", afternoon).filter(it => new Date(it.labels.day).getUTCDay() === day_of_week);
+      return sum(dates) / dates.length;
+    };
     const [first, second, change] = await page.locator(".differences td").all();
     if (/Not published/.test(await first.innerText() + await second.innerText())) return { found: "", lacks: "a hidden afternoon" };
     return `${height} pixels; % more ${demo.holds(await demo.figure(change), 100 * (2 * on(3) / (on(2) + on(4)) - 1))}`;
