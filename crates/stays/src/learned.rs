@@ -10,7 +10,7 @@ use crate::numbers::{float, floor, index, quantile};
 use crate::parameters::{
     LENGTH_EDGES, PRIOR_HALF_HOURS, PRIOR_INERTIA, PRIOR_LENGTH_SPREAD, PRIOR_PACE, PRIOR_PASSES,
     PRIOR_PASSES_BY_WAY, PRIOR_SAME_ANTENNA, PRIOR_SLOWNESS, PRIOR_STAY_MINUTES,
-    PRIOR_UNSEEN_SCALE,
+    PRIOR_UNSEEN_SCALE, STOP_MINUTES,
 };
 use crate::unseen_scale::UnseenScale;
 
@@ -138,9 +138,12 @@ impl Learned {
 
     /// The minutes that crossing the area of a place's antennas takes, over the root of their spacing in kilometres.
     ///
-    /// Nearly all runs on the way at a place without other stays are such crossings, so it is their median length.
+    /// Nearly all brief runs on the way at a place without other stays are such crossings, so it is their median length.
+    /// Longer runs are left out, or a network that seldom sees a phone in motion would take whole visits for crossings.
     pub(crate) fn crossing(&self) -> f32 {
-        let position = quantile(&self.lengths[Kind::PASSING.position()], 0.5);
+        let lengths = &self.lengths[Kind::PASSING.position()];
+        let brief = &lengths[..LENGTH_EDGES.partition_point(|edge| *edge < STOP_MINUTES)];
+        let position = quantile(brief, brief.iter().sum::<f32>() / 2.0);
         let class = floor(position).min(CLASSES - 1);
         (LENGTH_EDGES[class] + (position - float(class)) * width(class)) / self.root_of_spacing
     }
@@ -193,4 +196,20 @@ pub fn prior_lengths(pass_minutes: f32) -> [ByLength; Kind::COUNT] {
         let odds = PRIOR_PASSES[history] * PRIOR_PASSES_BY_WAY[way];
         normalised(std::array::from_fn(|class| odds * passes[class] + stays[class]))
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn visits_on_the_way_do_not_lengthen_a_crossing() {
+        for visits in [0.0, 0.4, 0.9] {
+            let (mut learned, mut lengths) = (Learned::default(), [0.0; CLASSES]);
+            // Passes take 4 to 8 minutes, and visits about an hour.
+            (lengths[2], lengths[7]) = (1.0 - visits, visits);
+            learned.lengths[Kind::PASSING.position()] = lengths;
+            assert!((learned.crossing() - 6.0).abs() < 0.01, "{visits}: {}", learned.crossing());
+        }
+    }
 }
