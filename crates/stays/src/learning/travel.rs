@@ -78,7 +78,7 @@ pub fn vector(month: &Month, context: &Context) -> Vector {
 pub fn learn(learned: &mut Learned, sum: &NoisySum) {
     let (slowness, rest) = sum.values.split_at(SLOWNESS_CLASSES);
     let (hours, trips) = rest.split_at(24);
-    // Any shape will do whose median is in the middle.
+    // Its median is the prior slowness. No class is empty, since smoothing only multiplies the prior.
     let prior = [1.0, 2.0, 4.0, 8.0, 8.0, 4.0, 2.0, 1.0];
     let median = quantile(&smoothing::shares(slowness, sum.sigma, prior), 0.5);
     learned.slowness = PRIOR_SLOWNESS * ((median - float(SLOWNESS_CLASSES) / 2.0) / 2.0).exp2();
