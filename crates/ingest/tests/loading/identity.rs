@@ -1,7 +1,10 @@
 //! Loading discards the raw id: no file of the instance holds one.
 
+use std::collections::BTreeSet;
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
+
+use arrow::array::AsArray;
 
 use super::fixture::{CUSTOMERS, EVENTS, WEB, World, adult, event, files_below, raw_bytes, web};
 
@@ -72,15 +75,22 @@ fn keys_live_apart_and_are_readable_by_their_owner_alone() {
 
 #[test]
 fn another_key_gives_other_pseudonyms() {
-    let (here, there) = (World::with_one_of_each(), World::with_one_of_each());
-    let names = |world: &World| {
+    let [here, there] = [World::with_one_of_each(), World::with_one_of_each()].map(|world| {
         world.ingest().unwrap();
-        world
-            .vault_files()
-            .remove(std::path::Path::new("2026-10/pseudonyms-0.parquet.enc"))
-            .unwrap()
-    };
-    assert_ne!(names(&here), names(&there));
+        stored_pseudonyms(&world)
+    });
+    assert_eq!([here.len(), there.len()], [2, 2], "one of the number, and one of its account");
+    assert!(here.is_disjoint(&there), "a pseudonym does not depend on the key");
+}
+
+fn stored_pseudonyms(world: &World) -> BTreeSet<Vec<u8>> {
+    let register = world.instance.vault_dir().join("2026-10/pseudonyms-0.parquet.enc");
+    let mut pseudonyms = BTreeSet::new();
+    for batch in world.batches(&register) {
+        let column = batch["pseudonym"].as_fixed_size_binary();
+        pseudonyms.extend(column.iter().flatten().map(<[u8]>::to_vec));
+    }
+    pseudonyms
 }
 
 #[test]

@@ -155,28 +155,32 @@ fn migration_counts_who_moved_between_two_half_years_and_charges_all_twelve_mont
     assert_eq!([&moved["origin_lad"], &moved["destination_lad"]], ["E08000003", "E08000035"]);
     check(moved, "people", 900.0);
     world.data(&arguments);
-    let budget = world.data(&["ledger", "budget"]);
-    let spent: Vec<_> =
-        budget.as_array().unwrap().iter().map(|it| it["spent"]["rho"].as_str().unwrap()).collect();
-    assert_eq!(spent, ["0.001"; 12], "once for each month, although it was run twice");
+    assert_eq!(spent_by_month(&world), ["0.001"; 12], "once, although it was run twice");
     assert_eq!(world.data(&["ledger", "verify"])["holds"], true);
-    if testkit::has("strace") {
-        a_restored_look_back_pays_for_no_second_release(&world);
+    let is_restored = testkit::has("strace");
+    if is_restored {
+        restore_a_backup_with_unused_look_backs(&world);
     }
     // The homes that they left turn out to be a prison.
     world.data(&["sensitive", "add", TOWNS[0].1]);
     world.data(&[&arguments[..], &["--correct", "--reason", "a prison"]].concat());
     assert!(published(release(&world, ("migration", "2026-06"), "data.csv")).is_empty());
+    // This correction has the plan of the killed run, whose look-backs in the backup have paid for a release already.
+    let spent = if is_restored { "0.004" } else { "0.002" };
+    assert_eq!(spent_by_month(&world), [spent; 12], "each release is charged to each month");
+}
+
+fn spent_by_month(world: &World) -> Vec<String> {
+    let budget = world.data(&["ledger", "budget"]);
+    let months = budget.as_array().unwrap().iter();
+    months.map(|month| month["spent"]["rho"].as_str().unwrap().to_owned()).collect()
 }
 
 /// A run is killed among its look-back charges, backed up and finished; then the backup is restored, and it runs again.
-fn a_restored_look_back_pays_for_no_second_release(world: &World) {
+fn restore_a_backup_with_unused_look_backs(world: &World) {
     let again =
         ["release", "run", "migration", "--period", "2026-06", "--correct", "--reason", "a drill"];
-    let months_at = |rho: &str| {
-        let budget = world.data(&["ledger", "budget"]);
-        budget.as_array().unwrap().iter().filter(|it| it["spent"]["rho"] == rho).count()
-    };
+    let months_at = |rho: &str| spent_by_month(world).iter().filter(|spent| *spent == rho).count();
     let mut killed = std::process::Command::new("strace");
     killed
         .args(["-f", "-e", "inject=write,pwrite64:signal=KILL:when=7", "-P"])
