@@ -1,6 +1,6 @@
 //! One connection of the PostgreSQL protocol: TLS, a login with a deadline, the message loop, and a final message.
 //!
-//! Nothing is read after a failed login, and plain text that arrived before TLS is never read (CVE-2021-23214). Source:
+//! Nothing is read after a failed login, and pgwire refuses plain text that arrived before TLS (CVE-2021-23214). Source:
 //! PostgreSQL 16, 55.2.
 
 use std::io;
@@ -84,9 +84,6 @@ pub async fn serve(
     };
     // Errors that a client causes on its own connection are ignored.
     let Ok(Ok(Some(socket))) = shaken else { return };
-    if socket.is_secure() && !socket.read_buffer().is_empty() {
-        return;
-    }
     let mut socket = guarded(socket, visitor, service);
     let end = match answer(&mut socket, &handlers, &mut stopping).await {
         End::Passed(postmasters) => match enter(&socket, service, postmasters).await {
