@@ -157,4 +157,30 @@ mod tests {
         let names: BTreeSet<_> = all.iter().map(|it| &it.name).collect();
         assert_eq!(names.len(), all.len(), "each has a name of its own");
     }
+
+    /// A test that is moved or renamed would otherwise leave its mutant without tests until the slow check.
+    #[test]
+    fn every_mutant_still_has_its_tests() {
+        let root = crate::root();
+        let files = tracked(&root).unwrap();
+        let sources = files.iter().filter_map(|file| file.strip_suffix(".rs"));
+        let tests: Vec<String> = sources.flat_map(|module| test_names(&root, module)).collect();
+        for mutant in list(&root).unwrap() {
+            let package = format!("crates::{}::", mutant.package);
+            let mut of_package = tests.iter().filter_map(|test| test.strip_prefix(&package));
+            assert!(of_package.any(|test| test.contains(&mutant.tests)), "{}", mutant.name);
+        }
+    }
+
+    /// The paths that the tests of a file have, in its module or in a module `tests` inside it.
+    fn test_names(root: &Path, module: &str) -> Vec<String> {
+        let source = fs::read_to_string(root.join(format!("{module}.rs"))).unwrap();
+        let module = module.replace('/', "::");
+        let after_attributes = source.split("#[test]").skip(1);
+        let functions =
+            after_attributes.filter_map(|rest| rest.split_once("fn ")?.1.split('(').next());
+        functions
+            .flat_map(|name| [format!("{module}::{name}"), format!("{module}::tests::{name}")])
+            .collect()
+    }
 }
